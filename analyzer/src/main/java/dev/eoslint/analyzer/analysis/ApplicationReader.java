@@ -15,6 +15,7 @@ import dev.eoslint.analyzer.infra.broker.BrokerSettings;
 import dev.eoslint.analyzer.infra.broker.BrokerSide;
 import dev.eoslint.analyzer.infra.deployment.DeploymentReader;
 import dev.eoslint.analyzer.infra.deployment.Deployments;
+import dev.eoslint.analyzer.infra.deployment.StatedConfiguration;
 import dev.eoslint.analyzer.infra.deployment.StatedDeployments;
 import dev.eoslint.analyzer.link.Linker;
 import dev.eoslint.analyzer.model.CoverageGap;
@@ -102,6 +103,7 @@ public final class ApplicationReader {
             .get(sources, modules, tree -> DeploymentReader.read(files.readingFrom(tree), modules));
     RuntimeFacts runtime = options.runtime();
     StatedDeployments stated = new StatedDeployments(runtime.instances(), modules);
+    StatedConfiguration configuration = new StatedConfiguration(files, modules);
     KafkaVersions versions =
         ModuleVersions.read(buildFiles, modules)
             .versions(options.kafkaVersion(), libraries.keys().newestRelease());
@@ -111,7 +113,7 @@ public final class ApplicationReader {
             modules,
             moduleFiles,
             files,
-            deployments.environment(),
+            configuration.over(deployments.environment(), runtime.configuration()),
             runtime.activeProfiles().stream().map(RuntimeFacts.Profile::name).toList(),
             versions,
             libraries,
@@ -151,6 +153,7 @@ public final class ApplicationReader {
 
     notices.addAll(sources.notices());
     notices.addAll(stated.notes());
+    notices.addAll(configuration.errors());
     aboutKafka
         .values()
         .forEach(content -> notices.addAll(deployments.withoutGaps(content.notices())));
@@ -159,6 +162,7 @@ public final class ApplicationReader {
     gaps.addAll(VersionGaps.of(sources, modules, versions));
     gaps.addAll(deployments.gaps());
     gaps.addAll(analyzed.gaps());
+    gaps.addAll(new UntiedConfiguration(workspace, application).gapsIn(reported));
     units.forEach(unit -> gaps.addAll(unit.gaps()));
     Set<String> parsed =
         units.stream().flatMap(unit -> unit.parsed().stream()).collect(Collectors.toSet());

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.analysis;
 
+import dev.eoslint.analyzer.config.AttachedFile;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.library.ClassPath;
 import dev.eoslint.analyzer.model.ApplicationModule;
@@ -13,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * All that the facts of a unit depend on, apart from the content of files. Whatever else of the
@@ -35,7 +37,10 @@ record UnitInputs(
       ApplicationModule module,
       boolean service,
       ModuleDependencies dependencies,
-      Map<String, Value> variables) {}
+      Map<String, Value> variables,
+      boolean packaged,
+      List<AttachedFile> attached,
+      Set<String> attachedSources) {}
 
   static UnitInputs of(
       AnalysisUnit unit, Workspace workspace, Map<ApplicationModule, Claims> claims) {
@@ -50,7 +55,10 @@ record UnitInputs(
                         module,
                         graph.isService(module),
                         graph.dependenciesOf(module),
-                        workspace.environment().variables(module)))
+                        workspace.environment().variables(module),
+                        graph.isPackaged(module),
+                        workspace.environment().attachedTo(module),
+                        workspace.environment().attachedSources()))
             .toList(),
         versionsOf(visible, workspace.versions()),
         workspace.activeProfiles(),

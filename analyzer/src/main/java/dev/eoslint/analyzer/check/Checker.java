@@ -11,6 +11,9 @@ import dev.eoslint.analyzer.lint.KnownFindings;
 import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.Linter;
+import dev.eoslint.analyzer.lint.SettingsFile;
+import dev.eoslint.analyzer.model.RuntimeFacts;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.source.Notice;
@@ -28,6 +31,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Lints a project, and compares its findings with its baseline and its history. */
@@ -102,6 +106,7 @@ public final class Checker {
           entries.isEmpty() && base.isEmpty()
               ? lint(request, linter.forRevisions())
               : compare(entries, base);
+      requireConfiguration(result);
       return result.withMinimumSeverity(request.settings().minimumSeverity());
     } catch (BaselineException | GitException unusable) {
       throw new CheckException(unusable);
@@ -125,6 +130,25 @@ public final class Checker {
       throw new CheckException("There is no baseline '%s' to prune.".formatted(baseline.path()));
     }
     return updateBaseline(/* accept= */ false);
+  }
+
+  /** Without its production settings, an application could pass whatever mistakes they have. */
+  private void requireConfiguration(LintResult result) throws CheckException {
+    List<Site> entries =
+        SettingsFile.relativeTo(request.root(), request.settings())
+            .runtime()
+            .configuration()
+            .stream()
+            .map(RuntimeFacts.Configuration::site)
+            .toList();
+    String errors =
+        result.failures().stream()
+            .filter(failure -> entries.contains(failure.site()))
+            .map(failure -> failure.site() + ": " + failure.message())
+            .collect(Collectors.joining("\n"));
+    if (!errors.isEmpty()) {
+      throw new CheckException(errors);
+    }
   }
 
   private LintResult compare(Map<Integer, FindingKey> entries, Optional<MergeBase> base)
@@ -216,6 +240,7 @@ public final class Checker {
     try {
       Map<Integer, FindingKey> entries = baseline.read();
       LintResult result = lint(atAnyConfidence(), linter.forRevisions());
+      requireConfiguration(result);
       CurrentFindings keys = keysOf(result);
       BaselineMatch match = match(entries, keys, result);
       Predicate<Finding> toAdd = accept ? shownIn(result) : finding -> false;

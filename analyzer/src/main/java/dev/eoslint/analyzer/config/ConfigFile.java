@@ -38,6 +38,28 @@ public record ConfigFile(
         refusals);
   }
 
+  /** Returns this file with the entries of each document replaced. */
+  public ConfigFile mapEntries(UnaryOperator<List<ConfigEntry>> mapping) {
+    return new ConfigFile(
+        documents.stream()
+            .map(
+                each ->
+                    new ConfigDocument(each.path(), each.index(), mapping.apply(each.entries())))
+            .toList(),
+        notices,
+        refusals);
+  }
+
+  /** Returns the same content as that of another path. Its entries keep their places. */
+  public ConfigFile renamed(String path) {
+    return new ConfigFile(
+        documents.stream()
+            .map(each -> new ConfigDocument(path, each.index(), each.entries()))
+            .toList(),
+        notices,
+        refusals);
+  }
+
   /** Returns the same content at other places, for a text that was cut out of a larger one. */
   public ConfigFile mapSites(UnaryOperator<Site> mapping) {
     UnaryOperator<Notice> moved =

@@ -45,6 +45,11 @@ public final class ConfigurationFiles {
                 .map(content -> filters.apply(unread).map(content::mapValues).orElse(content)));
   }
 
+  /** Returns what the file {@code name} holds that is the value of an entry of the tree. */
+  public ConfigFile embedded(String name, ConfigEntry entry) {
+    return EmbeddedFile.read(name, entry, text(file(entry.site().file()).orElseThrow()));
+  }
+
   /** Returns the documents of a file. */
   public Stream<ConfigDocument> documents(SourceFile file) {
     return read(file).stream().flatMap(content -> content.documents().stream());

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.environment;
 
+import dev.eoslint.analyzer.config.AttachedFile;
 import dev.eoslint.analyzer.config.ClientFileRoles;
 import dev.eoslint.analyzer.config.ConfigDocument;
 import dev.eoslint.analyzer.config.ConfigEntry;
@@ -24,6 +25,7 @@ import dev.eoslint.analyzer.project.ModuleFiles;
 import dev.eoslint.analyzer.project.Modules;
 import dev.eoslint.analyzer.source.Deferred;
 import dev.eoslint.analyzer.source.FileKind;
+import dev.eoslint.analyzer.source.Folders;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceText;
 import dev.eoslint.analyzer.symbols.JavaProject;
@@ -119,12 +121,14 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
     List<SourceFile> files =
         library
             ? List.of()
-            : ClassPathResources.visible(unit, moduleFiles, Configurations::isRelevant);
+            : ClassPathResources.visible(
+                unit, moduleFiles, file -> isRelevant(file) && countsWhereItLies(file));
     SpringEnvironment environment =
         SpringEnvironment.of(
                 Stream.concat(files.stream(), envFiles())
                     .flatMap(file -> reader.read(file).stream())
                     .toList(),
+                attached(),
                 deployments.variables(unit.main()))
             .withActiveProfiles(activeProfiles)
             .withDefaults(propertySources.get().documents());
@@ -134,6 +138,31 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
     return project.mentions("SpringBootApplication", "EnableAutoConfiguration")
         ? environment.asLaunched()
         : environment;
+  }
+
+  private List<AttachedFile> attached() {
+    return isSharedLibrary() ? List.of() : deployments.attachedTo(unit.main());
+  }
+
+  /** Returns the attached files that neither a framework nor any code is seen to load. */
+  public List<AttachedFile> unloadedAttachments() {
+    return attached().stream()
+        .filter(
+            file ->
+                !SpringEnvironment.reads(file.name())
+                    && file.sources().noneMatch(loadedByCode::contains))
+        .toList();
+  }
+
+  /**
+   * An attached file counts for its application, and an aggregator's resources are on no class
+   * path.
+   */
+  private boolean countsWhereItLies(SourceFile file) {
+    ApplicationModule owner = modules.owning(file.path());
+    return !deployments.attachedSources().contains(file.path())
+        && (!file.path().startsWith(Folders.child(owner.root(), "src/main/resources/"))
+            || modules.isPackaged(owner));
   }
 
   /** Returns the files that {@code spring.config.import} can name as {@code file:.env}. */
@@ -180,12 +209,26 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
 
   private MicroProfileConfig readMicroProfileConfig() {
     return MicroProfileConfig.of(
-        ClassPathResources.merged(
-                unit,
-                moduleFiles,
-                file -> isRelevant(file) && MicroProfileConfig.reads(file.path()))
-            .stream()
-            .flatMap(file -> reader.read(file).stream())
+        Stream.concat(
+                ClassPathResources.merged(
+                        unit,
+                        moduleFiles,
+                        file ->
+                            isRelevant(file)
+                                && MicroProfileConfig.reads(file.path())
+                                && countsWhereItLies(file))
+                    .stream()
+                    .flatMap(file -> reader.read(file).stream()),
+                attached().stream()
+                    .filter(file -> MicroProfileConfig.reads(file.name()))
+                    .map(
+                        file ->
+                            file.content()
+                                .renamed(
+                                    "config/"
+                                        + file.stage()
+                                            .map("application-%s.yml"::formatted)
+                                            .orElse(file.name()))))
             .toList(),
         deployments.variables(unit.main()),
         activeProfiles);
@@ -204,7 +247,12 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
     Map<SourceFile, ConfigFile> standalone = new LinkedHashMap<>();
     moduleFiles
         .of(unit.members())
-        .filter(file -> file.matters() && isRelevant(file) && !file.isInLibrary())
+        .filter(
+            file ->
+                file.matters()
+                    && isRelevant(file)
+                    && !file.isInLibrary()
+                    && countsWhereItLies(file))
         .filter(file -> !loadedByCode.contains(file.path()) && !claimed.contains(file.path()))
         .forEach(file -> reader.read(file).ifPresent(content -> standalone.put(file, content)));
     return standalone;
@@ -275,17 +323,7 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
 
   @Override
   public Optional<ConfigMap> properties(String name, String fromFile) {
-    List<SourceFile> chosen =
-        new NamedProperties(unit, modules, moduleFiles, Set.of(FileKind.PROPERTIES, FileKind.HOCON))
-            .meantBy(name, fromFile);
-    Map<String, ConfigFile> contents = new TreeMap<>();
-    chosen.forEach(
-        file ->
-            contents.put(
-                file.path(),
-                reader
-                    .read(file)
-                    .orElseGet(() -> ConfigReaders.properties().read(reader.text(file)))));
+    Map<String, ConfigFile> contents = filesNamed(name, fromFile);
     // The files of a producer and of a consumer do not stand in for each other.
     if (contents.values().stream()
             .map(file -> file.documents().stream().map(ClientFileRoles::rolesByKeys).toList())
@@ -294,7 +332,9 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
         != 1) {
       return Optional.empty();
     }
-    loadedByCode.addAll(contents.keySet());
+    contents
+        .values()
+        .forEach(file -> file.entries().forEach(entry -> loadedByCode.add(entry.site().file())));
     Map<String, ConfigMap> maps = new TreeMap<>();
     contents.forEach((path, content) -> maps.put(path, asMap(content)));
     CandidateFiles files = new CandidateFiles(maps);
@@ -302,6 +342,28 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
       candidates.add(files);
     }
     return Optional.of(files.joined());
+  }
+
+  /** A mounted file takes the place of the repository's file of that name, but of no resource. */
+  private Map<String, ConfigFile> filesNamed(String name, String fromFile) {
+    Map<String, ConfigFile> contents = new TreeMap<>();
+    attached().stream()
+        .filter(file -> !name.startsWith(CLASS_PATH) && file.name().equals(Folders.name(name)))
+        .forEach(file -> contents.put(file.stage().orElse(""), file.content()));
+    if (contents.size() > 1) {
+      contents.remove("");
+    } else if (contents.isEmpty()) {
+      new NamedProperties(unit, modules, moduleFiles, Set.of(FileKind.PROPERTIES, FileKind.HOCON))
+          .meantBy(name, fromFile)
+          .forEach(
+              file ->
+                  contents.put(
+                      file.path(),
+                      reader
+                          .read(file)
+                          .orElseGet(() -> ConfigReaders.properties().read(reader.text(file)))));
+    }
+    return contents;
   }
 
   /** Returns the sets of files among which the unit's code chooses. */

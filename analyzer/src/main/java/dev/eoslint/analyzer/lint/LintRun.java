@@ -186,7 +186,12 @@ final class LintRun {
     RepeatedMistakes repeatedMistakes =
         new RepeatedMistakes(amongPeers, new MissingLines(runner.problems()));
     Judged verdicts = verdicts(promises);
-    notices.removeIf(notice -> !notice.site().equals(NO_FILE) && !isOwnAndSelected(notice.site()));
+    notices.removeIf(
+        notice ->
+            !notice.site().equals(NO_FILE)
+                && !isOwnAndSelected(notice.site())
+                && settings.runtime().configuration().stream()
+                    .noneMatch(each -> each.site().equals(notice.site())));
     Coverage coverage =
         new CoverageSurvey(sources, selection::contains)
             .of(read, notices, verdicts.flows(), verdicts.reported())

@@ -98,7 +98,19 @@ public record ProjectFolders(Path root, Path service) {
         .withOnlyExcludes(below(folder, settings.excludes()))
         .withRuntime(
             new RuntimeFacts(
-                instances, facts.activeProfiles(), facts.transactionalTopics(), facts.peers()))
+                instances,
+                facts.activeProfiles(),
+                facts.transactionalTopics(),
+                facts.peers(),
+                facts.configuration().stream()
+                    .map(
+                        each ->
+                            new RuntimeFacts.Configuration(
+                                Folders.resolve(folder, each.folder()).orElse(folder),
+                                Folders.resolve(folder, each.file()).orElse(each.file()),
+                                each.key(),
+                                each.site()))
+                    .toList()))
         .withOverrides(
             settings.overrides().stream()
                 .map(it -> new PathOverride(below(folder, it.paths()), it.rules(), it.site()))

@@ -31,6 +31,7 @@ final class RuntimeSettings {
   private final List<RuntimeFacts.Profile> profiles = new ArrayList<>();
   private final List<ExternalTopic> topics = new ArrayList<>();
   private final List<RuntimeFacts.PeerEntry> peers = new ArrayList<>();
+  private final List<RuntimeFacts.Configuration> configuration = new ArrayList<>();
 
   RuntimeSettings(SettingsSyntax syntax) {
     this.syntax = syntax;
@@ -52,6 +53,26 @@ final class RuntimeSettings {
           folder.get(),
           new RuntimeFacts.Instances(folder.get(), Integer.parseInt(entry.value()), entry.site()));
     }
+  }
+
+  void readConfiguration(String rest, ConfigEntry entry) {
+    int item = rest.contains("[") ? rest.indexOf('[') : rest.length();
+    Optional<String> folder = Folders.resolve("", item == 0 ? "" : rest.substring(1, item));
+    if (folder.isEmpty()) {
+      syntax.complain(
+          entry.keySite(),
+          "A folder under 'configuration' must be a relative path inside the root.");
+      return;
+    }
+    name(
+            rest.substring(item),
+            entry,
+            PATH,
+            "'configuration' takes a list of files, or one per folder, as in 'orders: [deploy/orders.yml]'.")
+        .ifPresent(
+            file ->
+                configuration.add(
+                    RuntimeFacts.Configuration.of(folder.get(), file, entry.valueSite())));
   }
 
   void readProfile(String rest, ConfigEntry entry) {
@@ -80,7 +101,8 @@ final class RuntimeSettings {
   }
 
   RuntimeFacts facts() {
-    return new RuntimeFacts(List.copyOf(instances.values()), profiles, topics, peers);
+    return new RuntimeFacts(
+        List.copyOf(instances.values()), profiles, topics, peers, configuration);
   }
 
   private Optional<String> name(String rest, ConfigEntry entry, Pattern form, String error) {

@@ -8,6 +8,9 @@ import java.util.stream.Stream;
 /** The top-level keys of the settings file, shared by its reader and its schema. */
 enum SettingKey {
   ACTIVE_PROFILES("activeProfiles", "The Spring profiles that are active together in production."),
+  CONFIGURATION(
+      "configuration",
+      "The files that applications get in production: one list, or one per folder."),
   DOCS_URL("docsUrl", "Where the rule pages are published."),
   EFFECTS("effects", "Classes whose calls have effects outside Kafka."),
   EXCLUDE("exclude", "Patterns of paths that are not read."),

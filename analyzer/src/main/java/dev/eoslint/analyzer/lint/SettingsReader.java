@@ -79,6 +79,7 @@ final class SettingsReader {
       case GUARANTEES -> readGuarantee(rest, entry);
       case INSTANCES -> runtime.readInstances(rest, entry);
       case ACTIVE_PROFILES -> runtime.readProfile(rest, entry);
+      case CONFIGURATION -> runtime.readConfiguration(rest, entry);
       case PEERS -> runtime.readPeer(rest, entry);
       case TRANSACTIONAL_TOPICS -> runtime.readTopic(rest, entry);
       case EXCLUDE ->

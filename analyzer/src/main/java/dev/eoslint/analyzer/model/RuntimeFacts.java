@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.model;
 
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * What the user states about production because the sources cannot show it.
@@ -11,12 +12,14 @@ import java.util.function.UnaryOperator;
  *     each profile by itself
  * @param transactionalTopics the topics that other projects write in transactions
  * @param peers where the maps of other repositories are
+ * @param configuration the files that applications get in production, later ones winning
  */
 public record RuntimeFacts(
     List<Instances> instances,
     List<Profile> activeProfiles,
     List<ExternalTopic> transactionalTopics,
-    List<PeerEntry> peers) {
+    List<PeerEntry> peers,
+    @Internal List<Configuration> configuration) {
 
   /** Nothing is stated. */
   public static final RuntimeFacts NONE = new RuntimeFacts(List.of(), List.of(), List.of());
@@ -26,6 +29,16 @@ public record RuntimeFacts(
     activeProfiles = List.copyOf(activeProfiles);
     transactionalTopics = List.copyOf(transactionalTopics);
     peers = List.copyOf(peers);
+    configuration = List.copyOf(configuration);
+  }
+
+  /** Creates facts without configuration files. */
+  public RuntimeFacts(
+      List<Instances> instances,
+      List<Profile> activeProfiles,
+      List<ExternalTopic> transactionalTopics,
+      List<PeerEntry> peers) {
+    this(instances, activeProfiles, transactionalTopics, peers, List.of());
   }
 
   /** Creates facts without peers. */
@@ -38,7 +51,18 @@ public record RuntimeFacts(
 
   /** Returns the same facts with other peers. */
   public RuntimeFacts withPeers(List<PeerEntry> others) {
-    return new RuntimeFacts(instances, activeProfiles, transactionalTopics, others);
+    return new RuntimeFacts(instances, activeProfiles, transactionalTopics, others, configuration);
+  }
+
+  /** Returns the same facts with more configuration files over their own. */
+  @Internal
+  public RuntimeFacts plus(List<Configuration> more) {
+    return new RuntimeFacts(
+        instances,
+        activeProfiles,
+        transactionalTopics,
+        peers,
+        Stream.concat(configuration.stream(), more.stream()).toList());
   }
 
   /** Returns the same facts with each site mapped. */
@@ -55,6 +79,12 @@ public record RuntimeFacts(
             .toList(),
         peers.stream()
             .map(each -> new PeerEntry(each.folder(), each.path(), mapping.apply(each.site())))
+            .toList(),
+        configuration.stream()
+            .map(
+                each ->
+                    new Configuration(
+                        each.folder(), each.file(), each.key(), mapping.apply(each.site())))
             .toList());
   }
 
@@ -65,7 +95,7 @@ public record RuntimeFacts(
 
     /** Returns whether the module lies in or below the folder. */
     public boolean covers(ApplicationModule module) {
-      return folder.isEmpty() || (module.root() + "/").startsWith(folder + "/");
+      return isIn(folder, module);
     }
   }
 
@@ -80,4 +110,30 @@ public record RuntimeFacts(
    * @param site where the settings say so
    */
   public record PeerEntry(String folder, String path, Site site) {}
+
+  /**
+   * A file that the applications in or below a folder get in production.
+   *
+   * @param file its path from the root
+   * @param key the part of it that they get; empty for all of it
+   * @param site where the settings say so
+   */
+  @Internal
+  public record Configuration(String folder, String file, String key, Site site) {
+    /** Returns the entry that is written as {@code FILE} or {@code FILE#KEY}. */
+    public static Configuration of(String folder, String written, Site site) {
+      String[] parts = written.split("#", 2);
+      return new Configuration(
+          folder, parts[0].replace('\\', '/'), parts.length == 2 ? parts[1] : "", site);
+    }
+
+    /** Returns whether the module lies in or below the folder. */
+    public boolean covers(ApplicationModule module) {
+      return isIn(folder, module);
+    }
+  }
+
+  private static boolean isIn(String folder, ApplicationModule module) {
+    return folder.isEmpty() || (module.root() + "/").startsWith(folder + "/");
+  }
 }

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.project;
 
 import dev.eoslint.analyzer.config.ConfigurationFiles;
 import dev.eoslint.analyzer.model.ApplicationModule;
+import dev.eoslint.analyzer.project.model.BuildProject;
 import dev.eoslint.analyzer.source.Folders;
 import dev.eoslint.analyzer.source.Reachable;
 import java.util.ArrayList;
@@ -115,6 +116,12 @@ public final class Modules {
     return partsOf(module).stream()
         .filter(part -> part.equals(module) || !isService(part))
         .toList();
+  }
+
+  /** Returns false for a project that only holds applications together, and ships no resources. */
+  public boolean isPackaged(ApplicationModule module) {
+    return applicationsIn(module.root()).isEmpty()
+        || buildFiles.projectsIn(module.root()).stream().noneMatch(BuildProject::aggregator);
   }
 
   /** Returns the innermost module that {@code file} belongs to. */

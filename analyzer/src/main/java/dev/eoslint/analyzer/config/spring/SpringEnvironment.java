@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.config.spring;
 
+import dev.eoslint.analyzer.config.AttachedFile;
 import dev.eoslint.analyzer.config.ConfigDocument;
 import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.ConfigFile;
@@ -25,9 +26,10 @@ import java.util.stream.Stream;
  * The configuration files of one Spring Boot application and how they override each other.
  *
  * <p>From the lowest to the highest precedence: {@code bootstrap} files before {@code application}
- * files; packaged files before files outside the resources; files without a profile before files of
- * a profile; a folder before its {@code config} folder; YAML before properties; earlier documents
- * before later ones; a document before the files that it imports. See <a
+ * files; packaged files before files outside the resources, and those before attached ones; files
+ * without a profile before files of a profile; a folder before its {@code config} folder; YAML
+ * before properties; earlier documents before later ones; a document before the files that it
+ * imports. See <a
  * href="https://docs.spring.io/spring-boot/reference/features/external-config.html">Externalized
  * Configuration</a> in the reference of Spring Boot.
  */
@@ -88,6 +90,12 @@ public final class SpringEnvironment {
    *     the command line by names with dots
    */
   public static SpringEnvironment of(List<ConfigFile> files, Map<String, Value> variables) {
+    return of(files, List.of(), variables);
+  }
+
+  /** Returns the same with the files that a deployment attaches, later ones winning. */
+  public static SpringEnvironment of(
+      List<ConfigFile> files, List<AttachedFile> attached, Map<String, Value> variables) {
     List<RankedLayer> layers = new ArrayList<>();
     boolean complete = true;
     for (ConfigFile file : files) {
@@ -95,7 +103,23 @@ public final class SpringEnvironment {
       for (ConfigDocument document : file.documents()) {
         SpringFile.of(document.path())
             .ifPresent(
-                named -> layers.add(new RankedLayer(named, Layer.of(document, named.profile()))));
+                named ->
+                    layers.add(new RankedLayer(named, Layer.of(document, named.profile()), 0)));
+      }
+    }
+    for (AttachedFile file : attached) {
+      SpringFile named = SpringFile.of(file.name()).orElse(null);
+      if (named != null) {
+        complete &= file.content().complete();
+        file.content()
+            .documents()
+            .forEach(
+                document ->
+                    layers.add(
+                        new RankedLayer(
+                            named,
+                            Layer.of(document, file.stage().or(named::profile)),
+                            layers.size() + 1)));
       }
     }
     ConfigImports imports = ConfigImports.of(files);
@@ -342,13 +366,19 @@ public final class SpringEnvironment {
     return groups;
   }
 
-  /** A layer and what the path of its file says about its precedence. */
-  private record RankedLayer(SpringFile file, Layer layer) {
+  /**
+   * A layer and what the path of its file says about its precedence.
+   *
+   * @param attachment 0, or for an attached file a number that grows with its precedence
+   */
+  private record RankedLayer(SpringFile file, Layer layer, int attachment) {
 
     static Comparator<RankedLayer> order(ActiveProfiles active) {
       return Comparator.<RankedLayer>comparingInt(layer -> layer.file.bootstrap() ? 0 : 1)
           .thenComparing(layer -> layer.file.external())
+          .thenComparing(layer -> layer.attachment > 0)
           .thenComparingInt(layer -> active.rank(layer.file.profile()))
+          .thenComparingInt(RankedLayer::attachment)
           .thenComparingInt(layer -> layer.file.folderRank())
           .thenComparingInt(layer -> layer.file.extensionRank())
           .thenComparing(layer -> layer.layer.document().path())

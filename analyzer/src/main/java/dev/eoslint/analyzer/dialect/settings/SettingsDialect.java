@@ -94,11 +94,11 @@ public final class SettingsDialect implements Dialect {
       module
           .configurations()
           .standaloneFiles()
-          .forEach(
-              (file, content) -> {
-                unused.addAll(files.read(file, content));
-                EmbeddedFiles.gaps(content).forEach(facts::addGap);
-              });
+          .forEach((file, content) -> unused.addAll(files.read(file.name(), content)));
+      module
+          .configurations()
+          .unloadedAttachments()
+          .forEach(file -> unused.addAll(files.read(file.name(), file.content())));
       unused.removeIf(
           settings -> !settings.isClientFile() && (isLibrary() || use.takesFrom(settings)));
 

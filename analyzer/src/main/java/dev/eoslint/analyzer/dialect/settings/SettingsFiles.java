@@ -14,7 +14,6 @@ import dev.eoslint.analyzer.model.KeyNaming;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.Folders;
-import dev.eoslint.analyzer.source.SourceFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +44,7 @@ record SettingsFiles(ConfigKeys keys) {
           ClientRole.CONSUMER,
           ClientFileRole.CONSUMER);
 
-  List<UnusedSettings> read(SourceFile file, ConfigFile content) {
+  List<UnusedSettings> read(String fileName, ConfigFile content) {
     List<UnusedSettings> found = new ArrayList<>();
     for (ConfigDocument document : content.documents()) {
       if (!CLIENTS.values().containsAll(ClientFileRoles.rolesByKeys(document))) {
@@ -55,7 +54,7 @@ record SettingsFiles(ConfigKeys keys) {
       if (sections.values().stream().anyMatch(this::isCatalogue)) {
         continue;
       }
-      Set<ClientFileRole> certain = ClientFileRoles.rolesOf(document, file.name());
+      Set<ClientFileRole> certain = ClientFileRoles.rolesOf(document, fileName);
       for (ClientRole role : List.of(ClientRole.PRODUCER, ClientRole.CONSUMER)) {
         if (certain.contains(CLIENTS.get(role))) {
           List<Setting> all = document.entries().stream().map(ConfigView::setting).toList();

@@ -122,7 +122,8 @@ public final class ComposeReader {
             service.value("image").flatMap(ImageName::tagOf),
             variables(service),
             WorkloadContainer.Replaced.in(service, "entrypoint", "command"),
-            WorkloadContainer.optionsIn(service, "command"));
+            WorkloadContainer.optionsIn(service, "command"),
+            List.of());
     List<String> labels = new ArrayList<>();
     service.text("container_name").ifPresent(labels::add);
     return new Workload(

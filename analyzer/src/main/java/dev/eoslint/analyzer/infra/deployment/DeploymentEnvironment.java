@@ -1,8 +1,12 @@
 package dev.eoslint.analyzer.infra.deployment;
 
+import dev.eoslint.analyzer.config.AttachedFile;
+import dev.eoslint.analyzer.config.Stages;
 import dev.eoslint.analyzer.infra.workload.Workload;
 import dev.eoslint.analyzer.model.ApplicationModule;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
+import dev.eoslint.analyzer.source.Deferred;
 import dev.eoslint.analyzer.source.FileKind;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -10,22 +14,67 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What the deployment files of a tree set in the environment of its modules: environment variables,
- * and properties that command lines set.
+ * properties that command lines set, and the files that override the packaged ones.
  *
  * <p>A variable is {@link Value.PerInstance} if any file takes it from the pod. It is known if each
  * file that runs the module sets it to the same text. A Compose file with a single instance is no
- * proof of a text, because such a file may well serve one developer; then, and wherever files
- * differ, the variable is {@link Value.External}: set, but nobody knows to what.
+ * proof of a text, because such a file may well serve one developer; then, and wherever the files
+ * for production differ, the variable is {@link Value.External}: set, but nobody knows to what.
  */
 public final class DeploymentEnvironment {
 
   private final Map<ApplicationModule, Map<String, Value>> variables;
 
-  private DeploymentEnvironment(Map<ApplicationModule, Map<String, Value>> variables) {
+  private final Map<ApplicationModule, List<AttachedFile>> attached;
+  private final Deferred<Set<String>> sources = new Deferred<>(this::findSources);
+
+  private DeploymentEnvironment(
+      Map<ApplicationModule, Map<String, Value>> variables,
+      Map<ApplicationModule, List<AttachedFile>> attached) {
     this.variables = variables;
+    this.attached = attached;
+  }
+
+  /** Returns this environment with files and variables over those of a module. */
+  DeploymentEnvironment with(
+      ApplicationModule module, List<AttachedFile> files, Map<String, Value> more) {
+    if (files.isEmpty() && more.isEmpty()) {
+      return this;
+    }
+    Map<String, Value> own = new HashMap<>(variables(module));
+    own.putAll(more);
+    Map<ApplicationModule, Map<String, Value>> allVariables = new HashMap<>(variables);
+    allVariables.put(module, Map.copyOf(own));
+    Map<ApplicationModule, List<AttachedFile>> allFiles = new HashMap<>(attached);
+    allFiles.put(module, Stream.concat(attachedTo(module).stream(), files.stream()).toList());
+    return new DeploymentEnvironment(allVariables, allFiles);
+  }
+
+  /**
+   * Returns the files that a module gets in production, from the lowest to the highest precedence.
+   */
+  public List<AttachedFile> attachedTo(ApplicationModule module) {
+    return attached.getOrDefault(module, List.of());
+  }
+
+  /**
+   * Returns the paths of the files that hold those of any module. They mean nothing on their own.
+   */
+  public Set<String> attachedSources() {
+    return sources.get();
+  }
+
+  private Set<String> findSources() {
+    return attached.values().stream()
+        .flatMap(List::stream)
+        .flatMap(AttachedFile::sources)
+        .collect(Collectors.toUnmodifiableSet());
   }
 
   /**
@@ -40,7 +89,7 @@ public final class DeploymentEnvironment {
     Map<ApplicationModule, Map<String, Value>> variables = new HashMap<>();
     running.forEach((module, workloads) -> variables.put(module, merged(workloads)));
     possible.forEach((module, workloads) -> variables.put(module, unsure(workloads)));
-    return new DeploymentEnvironment(variables);
+    return new DeploymentEnvironment(variables, Map.of());
   }
 
   /** Returns this environment with the variables of launch scripts that no workload sets. */
@@ -54,7 +103,7 @@ public final class DeploymentEnvironment {
                   own.putIfAbsent(name, withoutProof(name, merged(name, values, true))));
           all.put(module, Map.copyOf(own));
         });
-    return new DeploymentEnvironment(all);
+    return new DeploymentEnvironment(all, attached);
   }
 
   /** Returns this environment on top of what the images of the modules set. */
@@ -73,7 +122,7 @@ public final class DeploymentEnvironment {
           (name, values) -> own.put(name, merged(name, values, values.size() == launches.size())));
       all.put(module, Map.copyOf(own));
     }
-    return new DeploymentEnvironment(all);
+    return new DeploymentEnvironment(all, attached);
   }
 
   /** A committed {@code .env} file holds the service's own settings, so its text is the default. */
@@ -127,7 +176,12 @@ public final class DeploymentEnvironment {
     all.forEach(
         (name, values) ->
             merged.put(
-                name, merged(name, values, setters.getOrDefault(name, 0) == workloads.size())));
+                name,
+                merged(
+                    name,
+                    Stages.inProduction(
+                        values, value -> value.innermostOrigin().map(Site::file).orElse("")),
+                    setters.getOrDefault(name, 0) == workloads.size())));
     return Map.copyOf(merged);
   }
 

@@ -76,11 +76,23 @@ public final class DeploymentReader {
     List<Deployment> distinct =
         deployments.stream().distinct().sorted(Comparator.comparing(Deployment::site)).toList();
     ModuleImages images = new ModuleImages(files, modules, running);
-    return new Deployments(
-        distinct,
+    DeploymentEnvironment environment =
         DeploymentEnvironment.of(running, possible(workloads, matched, running))
             .withLaunched(envFiles.launched())
-            .over(images),
+            .over(images);
+    ServedConfiguration served = new ServedConfiguration(files, modules);
+    for (ApplicationModule module : modules.all()) {
+      environment =
+          environment
+              .with(
+                  module,
+                  MountedConfiguration.of(running.getOrDefault(module, List.of())),
+                  Map.of())
+              .with(module, served.of(module), Map.of());
+    }
+    return new Deployments(
+        distinct,
+        environment,
         containers,
         Stream.of(gaps(charts).stream(), envFiles.gaps(), images.gaps())
             .flatMap(each -> each)
@@ -168,7 +180,7 @@ public final class DeploymentReader {
   }
 
   private List<Workload> parts(HelmReader charts) {
-    KubernetesReader manifests = KubernetesReader.ofManifests();
+    KubernetesReader manifests = KubernetesReader.ofManifests(files);
     List<Workload> parts = new ArrayList<>();
     for (SourceFile file : files.ofKind(FileKind.YAML)) {
       if (!charts.owns(file) && mayBeManifest(file)) {

@@ -1,8 +1,8 @@
 package dev.eoslint.analyzer.infra.helm;
 
-import dev.eoslint.analyzer.config.ConfigDocument;
 import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.ConfigFile;
+import dev.eoslint.analyzer.config.ConfigReaders;
 import dev.eoslint.analyzer.config.ConfigurationFiles;
 import dev.eoslint.analyzer.infra.kubernetes.KubernetesReader;
 import dev.eoslint.analyzer.infra.workload.ManifestScan;
@@ -13,6 +13,8 @@ import dev.eoslint.analyzer.source.Folders;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceText;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -113,42 +115,47 @@ public final class HelmReader {
     if (chart.templates().isEmpty()) {
       return List.of();
     }
-    List<Template> templates =
-        chart.templates().stream().flatMap(file -> template(file).stream()).toList();
     List<List<Workload>> readings = new ArrayList<>();
-    for (HelmValues values : valuesOf(chart)) {
-      KubernetesReader reader =
-          KubernetesReader.ofChart(chart.folder(), chart.name(), HelmVariables.of(values));
-      for (Template template : templates) {
-        HelmTemplate meaning = new HelmTemplate(template.text(), template.blocks(), values);
-        template.documents().forEach(document -> reader.add(ManifestView.of(document, meaning)));
-      }
-      readings.add(reader.workloads());
-    }
+    Map<List<String>, ConfigFile> parsed = new HashMap<>();
+    List<SourceText> templates =
+        chart.templates().stream()
+            .map(files::text)
+            .filter(text -> ManifestScan.mayMatter(text.content()))
+            .toList();
+    valuesOf(chart)
+        .forEach(
+            (file, values) -> {
+              KubernetesReader reader =
+                  KubernetesReader.ofChart(
+                      chart.folder(), chart.name(), HelmVariables.of(values), file, files);
+              for (SourceText written : templates) {
+                SourceText text = new CopiedValues(new HelmTemplate(written, values)).marked();
+                HelmTemplate template = new HelmTemplate(text, values);
+                parsed
+                    .computeIfAbsent(
+                        List.of(text.path(), text.content()),
+                        first -> ConfigReaders.yaml().read(text))
+                    .mapEntries(new CopiedValues(template)::addedTo)
+                    .documents()
+                    .forEach(document -> reader.add(ManifestView.of(document, template)));
+              }
+              readings.add(reader.workloads());
+            });
     return readings;
   }
 
-  private Optional<Template> template(SourceFile file) {
-    SourceText text = files.text(file);
-    if (!ManifestScan.mayMatter(text.content())) {
-      return Optional.empty();
-    }
-    return files
-        .read(file)
-        .map(ConfigFile::documents)
-        .filter(documents -> !documents.isEmpty())
-        .map(documents -> new Template(text, TemplateBlocks.of(text.content()), documents));
-  }
-
-  private List<HelmValues> valuesOf(HelmChart chart) {
+  /** Returns the values of each reading, by the path of the file that it adds last. */
+  private Map<String, HelmValues> valuesOf(HelmChart chart) {
     HelmValues own = withFile(HelmValues.none(chart.name()), chart.values());
-    List<HelmValues> all = new ArrayList<>();
-    all.add(own);
-    chart.overrides().forEach(file -> all.add(withFile(own, Optional.of(file))));
+    Map<String, HelmValues> all = new LinkedHashMap<>();
+    all.put(Folders.child(chart.folder(), "values.yaml"), own);
+    chart.overrides().forEach(file -> all.put(file.path(), withFile(own, Optional.of(file))));
     for (HelmChart above : chart.folderAbove().map(charts::get).stream().toList()) {
       HelmValues base = below(own, chart.name(), above.values());
-      all.add(base);
-      above.overrides().forEach(file -> all.add(below(base, chart.name(), Optional.of(file))));
+      all.put(Folders.child(above.folder(), "values.yaml"), base);
+      above
+          .overrides()
+          .forEach(file -> all.put(file.path(), below(base, chart.name(), Optional.of(file))));
     }
     return all;
   }
@@ -162,13 +169,4 @@ public final class HelmReader {
         .map(content -> values.overriddenBelow(key, content))
         .orElse(values);
   }
-
-  /**
-   * A template that was read.
-   *
-   * @param text its text
-   * @param blocks its blocks
-   * @param documents its documents with the expressions as they are written
-   */
-  private record Template(SourceText text, TemplateBlocks blocks, List<ConfigDocument> documents) {}
 }

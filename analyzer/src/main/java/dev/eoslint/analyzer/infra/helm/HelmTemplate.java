@@ -1,6 +1,8 @@
 package dev.eoslint.analyzer.infra.helm;
 
 import dev.eoslint.analyzer.config.ConfigEntry;
+import dev.eoslint.analyzer.config.ConfigFile;
+import dev.eoslint.analyzer.config.ConfigurationFiles;
 import dev.eoslint.analyzer.config.placeholder.PlaceholderSyntax;
 import dev.eoslint.analyzer.config.placeholder.Placeholders;
 import dev.eoslint.analyzer.config.placeholder.PropertyLookup;
@@ -9,6 +11,7 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.source.SourceText;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -24,12 +27,11 @@ final class HelmTemplate implements EntryValues {
    * Creates the meaning of a template.
    *
    * @param text the template
-   * @param blocks its blocks
    * @param values what it is rendered with
    */
-  HelmTemplate(SourceText text, TemplateBlocks blocks, HelmValues values) {
+  HelmTemplate(SourceText text, HelmValues values) {
     this.text = text;
-    this.blocks = blocks;
+    this.blocks = TemplateBlocks.of(text.content());
     this.values = values;
   }
 
@@ -38,10 +40,10 @@ final class HelmTemplate implements EntryValues {
     return presences.computeIfAbsent(entry.keySite(), this::presence);
   }
 
-  private Presence presence(Site key) {
+  Presence presence(Site key) {
     Presence presence = Presence.PRESENT;
     String dot = "";
-    for (TemplateBlocks.Branch branch : blocks.around(offset(key))) {
+    for (TemplateBlocks.Branch branch : around(key)) {
       Presence own = presence(branch, dot);
       if (own == Presence.ABSENT) {
         return own;
@@ -69,18 +71,14 @@ final class HelmTemplate implements EntryValues {
 
   @Override
   public Value value(ConfigEntry entry, PropertyLookup variables) {
-    String dot = "";
-    for (TemplateBlocks.Branch branch : blocks.around(offset(entry.keySite()))) {
-      dot = dotInside(branch, dot);
-    }
-    String around = dot;
+
     return Placeholders.resolve(
         entry.value(),
         entry.site(),
         PlaceholderSyntax.PROPERTIES,
         name ->
             name.startsWith(".")
-                ? values.find(HelmCondition.absolute(name, around))
+                ? values.find(absolute(name, entry.keySite()))
                 : variables.find(name));
   }
 
@@ -92,7 +90,32 @@ final class HelmTemplate implements EntryValues {
     return named ? HelmCondition.absolute(branch.tests().get(0).expression(), dot) : dot;
   }
 
-  private int offset(Site site) {
-    return text.offset(site.startLine(), site.startColumn());
+  /** Returns the name from the root of the chart that {@code name} means at a place. */
+  String absolute(String name, Site place) {
+    String dot = "";
+    for (TemplateBlocks.Branch branch : around(place)) {
+      dot = dotInside(branch, dot);
+    }
+    return HelmCondition.absolute(name, dot);
+  }
+
+  /** An entry that was copied from the values stands in no block of the template. */
+  List<TemplateBlocks.Branch> around(Site place) {
+    return place.file().equals(text.path())
+        ? blocks.around(text.offset(place.startLine(), place.startColumn()))
+        : List.of();
+  }
+
+  SourceText text() {
+    return text;
+  }
+
+  HelmValues values() {
+    return values;
+  }
+
+  @Override
+  public ConfigFile file(ConfigEntry entry, ConfigurationFiles files) {
+    return new RenderedFiles(this, files).of(entry);
   }
 }

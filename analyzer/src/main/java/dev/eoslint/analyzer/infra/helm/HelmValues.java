@@ -7,11 +7,13 @@ import dev.eoslint.analyzer.config.FlatKeys;
 import dev.eoslint.analyzer.config.ValueStyle;
 import dev.eoslint.analyzer.model.Value;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The values that a chart is rendered with: its own, and those of one file that overrides them. */
 final class HelmValues {
@@ -56,6 +58,19 @@ final class HelmValues {
 
   private HelmValues overriddenBy(List<ConfigEntry> overriding) {
     Map<String, ConfigEntry> merged = new HashMap<>(entries);
+    // A list replaces a list as a whole, and anything replaces an empty collection.
+    Set<String> lists =
+        overriding.stream()
+            .map(entry -> entry.key().split("\\[", 2)[0])
+            .collect(Collectors.toSet());
+    merged
+        .values()
+        .removeIf(
+            old ->
+                lists.contains(old.key().split("\\[", 2)[0])
+                    || (old.value().isEmpty()
+                        && overriding.stream()
+                            .anyMatch(entry -> FlatKeys.isBelow(entry.key(), old.key()))));
     overriding.forEach(entry -> merged.put(entry.key(), entry));
     return new HelmValues(merged, chart);
   }
@@ -78,6 +93,16 @@ final class HelmValues {
           .map(entry -> Value.known(entry.value(), entry.site()));
     }
     return Optional.ofNullable(chart.get(name)).map(Value::known);
+  }
+
+  /** Returns the entries at and below a name, in their order and with the rest of their keys. */
+  List<ConfigEntry> at(String name) {
+    return entries.values().stream()
+        .map(entry -> entry.withKey(VALUES + entry.key()))
+        .filter(entry -> entry.key().equals(name) || FlatKeys.isBelow(entry.key(), name))
+        .sorted(Comparator.comparing(ConfigEntry::site).thenComparing(ConfigEntry::key))
+        .map(entry -> entry.withKey(entry.key().substring(name.length())))
+        .toList();
   }
 
   /** Returns whether a template takes a value for true; nothing if it is not one of the files. */

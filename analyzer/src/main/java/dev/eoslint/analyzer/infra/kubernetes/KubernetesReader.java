@@ -1,9 +1,7 @@
 package dev.eoslint.analyzer.infra.kubernetes;
 
-import dev.eoslint.analyzer.config.ConfigDocument;
 import dev.eoslint.analyzer.config.ConfigEntry;
-import dev.eoslint.analyzer.config.ConfigReader;
-import dev.eoslint.analyzer.config.ConfigReaders;
+import dev.eoslint.analyzer.config.ConfigurationFiles;
 import dev.eoslint.analyzer.config.placeholder.InstanceUniqueNames;
 import dev.eoslint.analyzer.config.placeholder.PropertyLookup;
 import dev.eoslint.analyzer.infra.workload.ContainerVariables;
@@ -18,14 +16,12 @@ import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.model.Deployment.Names;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
-import dev.eoslint.analyzer.source.SourceText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -50,19 +46,21 @@ public final class KubernetesReader {
           "autoscaling.knative.dev/min-scale",
           "autoscaling.knative.dev/minScale");
 
-  private static final Pattern SPRING_FILE =
-      Pattern.compile("(?:application|bootstrap)(?:-[\\w-]+)?\\.(?:ya?ml|properties)");
-
   private final Platform platform;
   private final String scope;
   private final Optional<String> chart;
   private final Map<String, Value> sharedVariables;
-  private final ConfigMaps configMaps = new ConfigMaps();
+  private final ConfigMaps configMaps;
   private final List<ManifestView> manifests = new ArrayList<>();
   private final List<ManifestView> kustomizations = new ArrayList<>();
 
   private KubernetesReader(
-      Platform platform, String scope, Optional<String> chart, Map<String, Value> sharedVariables) {
+      Platform platform,
+      String scope,
+      Optional<String> chart,
+      Map<String, Value> sharedVariables,
+      ConfigMaps configMaps) {
+    this.configMaps = configMaps;
     this.platform = platform;
     this.scope = scope;
     this.chart = chart;
@@ -70,8 +68,13 @@ public final class KubernetesReader {
   }
 
   /** Returns a reader of manifests that stand as they are written. */
-  public static KubernetesReader ofManifests() {
-    return new KubernetesReader(Platform.KUBERNETES, "", Optional.empty(), Map.of());
+  public static KubernetesReader ofManifests(ConfigurationFiles files) {
+    return new KubernetesReader(
+        Platform.KUBERNETES,
+        "",
+        Optional.empty(),
+        Map.of(),
+        new ConfigMaps(files, Optional.empty()));
   }
 
   /**
@@ -80,8 +83,17 @@ public final class KubernetesReader {
    * @param variables what its containers may get besides what the templates show
    */
   public static KubernetesReader ofChart(
-      String folder, String chartName, Map<String, Value> variables) {
-    return new KubernetesReader(Platform.HELM, folder, Optional.of(chartName), variables);
+      String folder,
+      String chartName,
+      Map<String, Value> variables,
+      String valuesFile,
+      ConfigurationFiles files) {
+    return new KubernetesReader(
+        Platform.HELM,
+        folder,
+        Optional.of(chartName),
+        variables,
+        new ConfigMaps(files, Optional.of(valuesFile)));
   }
 
   /** Adds a document. */
@@ -97,6 +109,7 @@ public final class KubernetesReader {
   /** Adds a document of a {@code kustomization.yaml}. */
   public void addKustomization(ManifestView document) {
     kustomizations.add(document);
+    document.items("configMapGenerator").forEach(configMaps::addGenerated);
   }
 
   /** Returns what all added documents describe, in the order in which they were added. */
@@ -128,7 +141,7 @@ public final class KubernetesReader {
     ManifestView pod = manifest.below("spec.template");
     List<WorkloadContainer> containers =
         pod.items("spec.containers").stream()
-            .map(container -> container(container, mountedFiles(pod)))
+            .map(container -> container(container, pod, kind))
             .toList();
     return part(manifest, "metadata.name", kind, instances, containers, labels(manifest, pod));
   }
@@ -207,54 +220,37 @@ public final class KubernetesReader {
     return labels;
   }
 
-  /** Returns the configuration files of Spring that volumes of a pod bring in. */
-  private List<ConfigMaps.Data> mountedFiles(ManifestView pod) {
-    return pod.items("spec.volumes").stream()
-        .flatMap(volume -> volume.written("configMap.name").stream())
-        .flatMap(name -> configMaps.data(name).stream())
-        .filter(data -> SPRING_FILE.matcher(data.key()).matches())
-        .toList();
-  }
-
-  private WorkloadContainer container(ManifestView container, List<ConfigMaps.Data> mountedFiles) {
+  private WorkloadContainer container(ManifestView container, ManifestView pod, String kind) {
     return new WorkloadContainer(
         container.text("name").orElse(""),
         container.value("image").flatMap(ImageName::of),
         container.value("image").flatMap(ImageName::tagOf),
-        variables(container, mountedFiles),
+        variables(container, PodFields.sharedHostName(pod, kind)),
         WorkloadContainer.Replaced.in(container, "command", "args"),
-        WorkloadContainer.optionsIn(container, "args"));
+        WorkloadContainer.optionsIn(container, "args"),
+        configMaps.mountedBy(container, pod));
   }
 
-  private Map<String, List<Value>> variables(
-      ManifestView container, List<ConfigMaps.Data> mountedFiles) {
+  private Map<String, List<Value>> variables(ManifestView container, Optional<Value> hostName) {
     Map<String, List<Value>> found = new LinkedHashMap<>();
+    hostName.ifPresent(name -> found.put(PodFields.HOST_NAME, List.of(name)));
     for (ManifestView source : container.items("envFrom")) {
       source
           .written("configMapRef.name")
           .ifPresent(name -> found.putAll(configured(name, source.text("prefix").orElse(""))));
     }
     ContainerVariables own = new ContainerVariables();
-    sharedVariables.forEach(own::setPerhaps);
+    sharedVariables.forEach(
+        (name, value) -> {
+          if (!found.containsKey(name)) {
+            own.setPerhaps(name, value);
+          }
+        });
     container.items("env").forEach(item -> addVariable(item, own));
     own.addCommand(Stream.of("command", "args").flatMap(container::values).toList());
-    mountedFiles.forEach(file -> addProperties(file, own));
+
     found.putAll(own.toMap());
     return found;
-  }
-
-  private static void addProperties(ConfigMaps.Data file, ContainerVariables variables) {
-    Site site = file.entry().site();
-    SourceText text = new SourceText(site.file(), file.entry().value());
-    ConfigReader reader =
-        file.key().endsWith(".properties")
-            ? ConfigReaders.springProperties()
-            : ConfigReaders.yaml();
-    for (ConfigDocument document : reader.read(text).documents()) {
-      document
-          .entries()
-          .forEach(entry -> variables.setFromMountedFile(entry.key(), entry.value(), site));
-    }
   }
 
   private Map<String, List<Value>> configured(String configMap, String prefix) {

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.infra.kubernetes;
 
+import dev.eoslint.analyzer.infra.workload.ManifestView;
 import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
@@ -14,6 +15,8 @@ import java.util.Set;
  * number pods differ between pods; the name of a node need not.
  */
 public final class PodFields {
+
+  static final String HOST_NAME = "HOSTNAME";
 
   private static final String NAME = "metadata.name";
 
@@ -31,5 +34,18 @@ public final class PodFields {
     return PER_POD.contains(path)
         ? new Value.PerInstance("field " + path + " of the pod", path.equals(NAME), List.of(site))
         : new Value.External(variable, Optional.empty(), List.of(site));
+  }
+
+  /**
+   * Returns the host name if replicas can have the same: a fixed one, or that of their node. A
+   * StatefulSet replaces a fixed one by the name of each pod.
+   */
+  static Optional<Value> sharedHostName(ManifestView pod, String kind) {
+    if (pod.text("spec.hostNetwork").filter("true"::equals).isPresent()) {
+      return pod.site("spec.hostNetwork")
+          .map(site -> new Value.External(HOST_NAME, Optional.empty(), List.of(site)));
+    }
+    return pod.value("spec.hostname")
+        .filter(name -> !kind.equals("StatefulSet") && pod.text("spec.hostname").isPresent());
   }
 }

@@ -33,14 +33,6 @@ public final class ContainerVariables {
   }
 
   /**
-   * Sets a property to what a file in the container states, which overrides files inside the
-   * program. Its place inside that file is not known, so that its text proves nothing.
-   */
-  public void setFromMountedFile(String name, String text, Site site) {
-    setPerhaps(name, Placeholders.resolve(text, site, PlaceholderSyntax.PROPERTIES, lookup()));
-  }
-
-  /**
    * Sets a variable to what an entry holds, which may name earlier variables. Options of the
    * virtual machine in it set properties too.
    */

@@ -1,6 +1,8 @@
 package dev.eoslint.analyzer.infra.workload;
 
 import dev.eoslint.analyzer.config.ConfigEntry;
+import dev.eoslint.analyzer.config.ConfigFile;
+import dev.eoslint.analyzer.config.ConfigurationFiles;
 import dev.eoslint.analyzer.config.placeholder.PlaceholderSyntax;
 import dev.eoslint.analyzer.config.placeholder.Placeholders;
 import dev.eoslint.analyzer.config.placeholder.PropertyLookup;
@@ -18,6 +20,11 @@ public interface EntryValues {
    * @param variables what placeholders may name besides what the manifest itself knows
    */
   Value value(ConfigEntry entry, PropertyLookup variables);
+
+  /** Returns the file that is the value of an entry and is named by its key. */
+  default ConfigFile file(ConfigEntry entry, ConfigurationFiles files) {
+    return files.embedded(entry.key(), entry);
+  }
 
   /** Whether an entry is part of a manifest. */
   enum Presence {

@@ -2,6 +2,8 @@ package dev.eoslint.analyzer.infra.workload;
 
 import dev.eoslint.analyzer.config.ConfigDocument;
 import dev.eoslint.analyzer.config.ConfigEntry;
+import dev.eoslint.analyzer.config.ConfigFile;
+import dev.eoslint.analyzer.config.ConfigurationFiles;
 import dev.eoslint.analyzer.config.FlatKeys;
 import dev.eoslint.analyzer.config.placeholder.PropertyLookup;
 import dev.eoslint.analyzer.infra.workload.EntryValues.Presence;
@@ -61,6 +63,11 @@ public final class ManifestView {
   /** Returns the value of an entry of this view. */
   public Value value(ConfigEntry entry, PropertyLookup variables) {
     return values.value(entry, variables);
+  }
+
+  /** Returns the file that is the value of an entry and is named by its key. */
+  public ConfigFile file(ConfigEntry entry, ConfigurationFiles files) {
+    return values.file(entry, files);
   }
 
   /** Returns the value of a key. */

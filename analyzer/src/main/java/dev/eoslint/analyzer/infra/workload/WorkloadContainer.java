@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  *     that its command line sets. A variable has several values when several files set it
  * @param replaced how much of its image's command it replaces
  * @param options the properties that its arguments name with {@code -D}
+ * @param files what its volumes hold. A name has several contents when environments differ
  */
 public record WorkloadContainer(
     String name,
@@ -26,7 +27,8 @@ public record WorkloadContainer(
     Optional<String> tag,
     Map<String, List<Value>> variables,
     Replaced replaced,
-    Set<String> options) {
+    Set<String> options,
+    List<MountedFile> files) {
 
   /** The parts of an image's command. To replace the entry point drops the arguments too. */
   public enum Replaced {
@@ -51,6 +53,7 @@ public record WorkloadContainer(
   public WorkloadContainer {
     variables = Map.copyOf(variables);
     options = Set.copyOf(options);
+    files = List.copyOf(files);
   }
 
   /** Returns the {@link #options} of a manifest that has this key for the arguments. */
@@ -75,6 +78,7 @@ public record WorkloadContainer(
         tag.or(other::tag),
         merged,
         replaced.compareTo(other.replaced) > 0 ? replaced : other.replaced,
-        Stream.concat(options.stream(), other.options.stream()).collect(Collectors.toSet()));
+        Stream.concat(options.stream(), other.options.stream()).collect(Collectors.toSet()),
+        Stream.concat(files.stream(), other.files.stream()).toList());
   }
 }

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.config.spring.SpringEnvironment;
 import dev.eoslint.analyzer.dialect.inject.Execution;
 import dev.eoslint.analyzer.dialect.spring.bean.BeanFactory;
 import dev.eoslint.analyzer.dialect.spring.bean.BeanType;
+import dev.eoslint.analyzer.dialect.spring.bean.BootApplications;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.dialect.spring.boot.BootSettings;
@@ -56,6 +57,10 @@ public final class AutoConfiguration {
   /** Returns the factory of all beans: the application's and Boot's. */
   public BeanFactory beanFactory() {
     return beanFactory;
+  }
+
+  public BootApplications applications() {
+    return beans.applications();
   }
 
   private Optional<AbstractValue> provide(String type, Execution at) {

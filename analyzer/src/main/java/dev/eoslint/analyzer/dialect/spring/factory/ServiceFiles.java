@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.dialect.spring.factory;
 
-import dev.eoslint.analyzer.config.ConfigDocument;
 import dev.eoslint.analyzer.config.ConfigFile;
 import dev.eoslint.analyzer.config.spring.SpringEnvironment;
 import dev.eoslint.analyzer.dialect.spring.boot.BootSettings;
@@ -61,15 +60,7 @@ record ServiceFiles(Map<SourceFile, ConfigFile> files) {
     files.forEach(
         (file, content) -> {
           if (stem(file.path()).equals(stem) || file.path().startsWith(stem + "-")) {
-            String path = name + file.path().substring(stem.length());
-            renamed.add(
-                new ConfigFile(
-                    content.documents().stream()
-                        .map(
-                            document ->
-                                new ConfigDocument(path, document.index(), document.entries()))
-                        .toList(),
-                    content.notices()));
+            renamed.add(content.renamed(name + file.path().substring(stem.length())));
           }
         });
     return renamed;

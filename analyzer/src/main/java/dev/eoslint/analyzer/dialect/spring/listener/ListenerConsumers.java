@@ -4,7 +4,6 @@ import dev.eoslint.analyzer.dialect.inject.AnnotationValue;
 import dev.eoslint.analyzer.dialect.inject.Execution;
 import dev.eoslint.analyzer.dialect.spi.ClassPathHint;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
-import dev.eoslint.analyzer.dialect.spring.bean.BootApplications;
 import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotation;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.dialect.spring.boot.BootSettings;
@@ -40,12 +39,11 @@ final class ListenerConsumers {
   private final Configurations configurations;
   private final AutoConfiguration boot;
   private final FactCollector facts;
-  private final BootApplications applications;
+
   private final ClassPathHint hint;
   private final boolean leavesAutoCommit;
 
-  ListenerConsumers(ModuleContext module, AutoConfiguration boot, BootApplications applications) {
-    this.applications = applications;
+  ListenerConsumers(ModuleContext module, AutoConfiguration boot) {
     this.configurations = module.configurations();
     this.boot = boot;
     this.facts = module.facts();
@@ -151,7 +149,7 @@ final class ListenerConsumers {
   private List<ClientConfig> ownProfiles(List<ClientConfig> configs, Listener listener) {
     List<ClientConfig> own =
         configs.stream()
-            .filter(config -> applications.mayRun(listener.bean(), config.profile()))
+            .filter(config -> boot.applications().mayRun(listener.bean(), config.profile()))
             .toList();
     return own.isEmpty() ? configs : own;
   }

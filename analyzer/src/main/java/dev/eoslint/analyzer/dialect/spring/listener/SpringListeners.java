@@ -53,7 +53,7 @@ public final class SpringListeners {
     this.facts = module.facts();
     this.containersAmong =
         visible -> new ListenerContainers(visible, boot, module.configurations(), module.facts());
-    this.consumers = new ListenerConsumers(module, boot, beans.applications());
+    this.consumers = new ListenerConsumers(module, boot);
   }
 
   /** Returns the consumers of the listeners that have run. */

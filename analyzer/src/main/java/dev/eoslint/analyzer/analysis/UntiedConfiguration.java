@@ -1,0 +1,84 @@
+package dev.eoslint.analyzer.analysis;
+
+import dev.eoslint.analyzer.config.microprofile.MicroProfileConfig;
+import dev.eoslint.analyzer.config.spring.SpringEnvironment;
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
+import dev.eoslint.analyzer.model.Client;
+import dev.eoslint.analyzer.model.CoverageGap;
+import dev.eoslint.analyzer.model.Environments;
+import dev.eoslint.analyzer.model.IgnoredSetting;
+import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.source.FileKind;
+import dev.eoslint.analyzer.source.SourceFile;
+import dev.eoslint.analyzer.source.SourceText;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Finds the files and scripts that name one of the three settings, and reach no application. */
+record UntiedConfiguration(Workspace workspace, KafkaApplication application) {
+  private static final Set<FileKind> KINDS =
+      Set.of(
+          FileKind.PROPERTIES,
+          FileKind.YAML,
+          FileKind.JSON,
+          FileKind.HOCON,
+          FileKind.DOTENV,
+          FileKind.SHELL);
+
+  List<CoverageGap> gapsIn(List<SourceFile> files) {
+    Set<String> tied = new HashSet<>(workspace.environment().attachedSources());
+    Stream.of(
+            application.producers(), application.consumers(), application.streams().applications())
+        .<Client>flatMap(List::stream)
+        .flatMap(client -> client.configs().stream())
+        .flatMap(
+            config ->
+                Stream.concat(
+                    config.settings().stream(),
+                    config.ignored().stream().map(IgnoredSetting::setting)))
+        .flatMap(
+            setting -> Stream.concat(Stream.of(setting.site()), setting.value().origins().stream()))
+        .forEach(site -> tied.add(site.file()));
+    return files.stream()
+        .filter(
+            file ->
+                !application.flows().isEmpty()
+                    && file.matters()
+                    && !file.test()
+                    && KINDS.contains(file.kind()))
+        .filter(
+            file ->
+                !tied.contains(file.path())
+                    && !isPackaged(file)
+                    && !Environments.isDevelopment(file.name()))
+        .flatMap(file -> firstMention(workspace.configuration().text(file)).stream())
+        .map(
+            site ->
+                new CoverageGap(
+                    site,
+                    CoverageGap.Kind.UNKNOWN_SETTING,
+                    "The Kafka settings in this file were not checked: no client is seen to get them.",
+                    "If production uses them, name the file under 'configuration' in the settings."))
+        .toList();
+  }
+
+  private boolean isPackaged(SourceFile file) {
+    return (SpringEnvironment.reads(file.path()) || MicroProfileConfig.reads(file.path()))
+        && workspace.modules().withSources().contains(workspace.modules().owning(file.path()));
+  }
+
+  private static Optional<Site> firstMention(SourceText text) {
+    return IntStream.rangeClosed(1, text.lineCount())
+        .filter(
+            number ->
+                !text.line(number).stripLeading().startsWith("#")
+                    && LibraryName.GUARANTEE_KEY.matches(text.line(number)))
+        .mapToObj(number -> new Site(text.path(), number, 1, number, 1))
+        .findFirst();
+  }
+}
