@@ -72,7 +72,9 @@ final class MissingLines {
         }
         lines.add(
             new Line(
-                intent.clients().stream().map(Client::module).distinct().toList(),
+                isInKnownFile(added)
+                    ? List.of()
+                    : intent.clients().stream().map(Client::module).distinct().toList(),
                 added.config().profile(),
                 placeOf(added),
                 added.key(),
@@ -80,6 +82,14 @@ final class MissingLines {
       }
     }
     return lines;
+  }
+
+  /**
+   * One file serves all modules of an application. Only a file that is yet to be made has no
+   * folder.
+   */
+  private static boolean isInKnownFile(Change.AddSetting added) {
+    return added.config().naming().filter(naming -> naming.file().contains("/")).isPresent();
   }
 
   private static List<?> placeOf(Change.AddSetting added) {

@@ -5,7 +5,7 @@ import dev.eoslint.analyzer.config.placeholder.Placeholders;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -21,7 +21,7 @@ import java.util.TreeMap;
 final class EnvironmentVariables {
 
   private final Map<String, Value> byName;
-  private final Map<String, Value> byLetters = new LinkedHashMap<>();
+  private final Map<String, String> names = new HashMap<>();
 
   private final boolean complete;
 
@@ -36,7 +36,7 @@ final class EnvironmentVariables {
                         letters(variable.getKey()).equals(letters(ApplicationJson.PROPERTY)))
                 .allMatch(json -> addJson(json.getValue()));
     this.byName.replaceAll((name, value) -> resolved(value, byName));
-    this.byName.forEach((name, value) -> byLetters.put(letters(name), value));
+    this.byName.keySet().forEach(name -> names.put(letters(name), name));
   }
 
   /**
@@ -83,7 +83,7 @@ final class EnvironmentVariables {
 
   /** Returns the variable that sets a property, in whatever way both are spelled. */
   Optional<Value> ofProperty(String name) {
-    return Optional.ofNullable(byLetters.get(letters(name)));
+    return Optional.ofNullable(names.get(letters(name))).map(byName::get);
   }
 
   /**
@@ -113,10 +113,16 @@ final class EnvironmentVariables {
     return below;
   }
 
-  private static Optional<SpringProperty> property(String key, Value value) {
+  /** Returns the name of the environment variable that sets a property. */
+  Optional<String> variableOf(String property) {
+    return Optional.ofNullable(names.get(letters(property))).filter(name -> !name.contains("."));
+  }
+
+  private Optional<SpringProperty> property(String key, Value value) {
     return value.origins().stream()
         .findFirst()
-        .map((Site site) -> new SpringProperty(key, value, site, Optional.empty()));
+        .map(
+            (Site site) -> new SpringProperty(key, value, site, Optional.empty(), variableOf(key)));
   }
 
   private static String letters(String name) {

@@ -226,7 +226,8 @@ public final class SpringProperties {
           written.key(),
           variable.orElseGet(() -> value(name, written)),
           variable.flatMap(Value::innermostOrigin).orElse(written.entry().site()),
-          variable.isPresent() ? Optional.empty() : written.profile());
+          variable.isPresent() ? Optional.empty() : written.profile(),
+          variables.variableOf(written.key()));
     }
 
     private Value value(String name, Written written) {

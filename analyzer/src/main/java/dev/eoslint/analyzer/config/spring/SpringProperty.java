@@ -14,10 +14,22 @@ import java.util.Optional;
  * @param site from the key to the end of the value
  * @param profile the profile, or the condition of the document, that brings it in; empty if it
  *     holds always
+ * @param variable the environment variable that sets it
  */
-public record SpringProperty(String key, Value value, Site site, Optional<String> profile) {
+public record SpringProperty(
+    String key, Value value, Site site, Optional<String> profile, Optional<String> variable) {
+  /** Creates a property of a file. */
+  public SpringProperty(String key, Value value, Site site, Optional<String> profile) {
+    this(key, value, site, profile, Optional.empty());
+  }
+
+  /** Returns the name that a user finds at its place. */
+  public String spelling() {
+    return variable.orElse(key);
+  }
+
   /** Returns the same property under another key. */
   public SpringProperty withKey(String other) {
-    return new SpringProperty(other, value, site, profile);
+    return new SpringProperty(other, value, site, profile, variable);
   }
 }

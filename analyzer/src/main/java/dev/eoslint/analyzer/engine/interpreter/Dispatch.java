@@ -246,7 +246,24 @@ record Dispatch(Interpreter interpreter) {
                 || !(isService(type) || interpreter.framework().fills(type)));
     return data
         ? new AbstractValue.Opaque(Optional.of(JavaType.of(type)), receiver.sources())
-        : interpreter.symbolicInputs().singleton(type, at.state());
+        : standInFor(type, at.state());
+  }
+
+  /**
+   * An object that no container manages was made by other code, which may have used it since. So
+   * the constructor that runs here proves nothing about its transaction.
+   */
+  private AbstractValue standInFor(TypeSymbol type, State state) {
+    if (interpreter.framework().manages(type)
+        || state.singleton(type.qualifiedName()).isPresent()) {
+      return interpreter.symbolicInputs().singleton(type, state);
+    }
+    State before = state.fork();
+    AbstractValue object = interpreter.symbolicInputs().singleton(type, state);
+    Sources.reachable(object, state).stream()
+        .filter(id -> before.object(id).isEmpty())
+        .forEach(id -> state.changeStatuses(id, Typestate::afterOtherMethods));
+    return object;
   }
 
   /** Records and enums are values; a class that only has data would be built for nothing. */

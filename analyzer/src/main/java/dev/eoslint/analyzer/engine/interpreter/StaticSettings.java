@@ -33,11 +33,7 @@ final class StaticSettings {
   boolean isSetByBean(FieldSymbol field) {
     String type = field.declaration().type().simpleName();
     return (MAPS.contains(type) || (VALUES.contains(type) && !field.declaration().isFinal()))
-        && ofBeans.computeIfAbsent(
-            field,
-            asked ->
-                interpreter.laterChanges().writes().isSetByContainer(asked)
-                    && interpreter.framework().manages(asked.owner()));
+        && ofBeans.computeIfAbsent(field, interpreter.laterChanges().writes()::isSetByContainer);
   }
 
   /** Runs that code for a field that has just got its initial value. */

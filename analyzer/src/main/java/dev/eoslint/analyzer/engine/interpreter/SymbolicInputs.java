@@ -220,10 +220,16 @@ final class SymbolicInputs {
               type,
               self,
               at.state(),
-              interpreter.framework().manages(type)
+              interpreter.framework().manages(type) || getsProperties(type)
                   ? MutableFields.Setters.PROJECT
                   : MutableFields.Setters.ANYONE);
     }
+  }
+
+  private boolean getsProperties(TypeSymbol type) {
+    return type.lineage().stream()
+        .flatMap(each -> each.declaration().fields().stream())
+        .anyMatch(field -> namesProperty(field.annotations()));
   }
 
   /** A container injects a property after the field's initializer has run. */

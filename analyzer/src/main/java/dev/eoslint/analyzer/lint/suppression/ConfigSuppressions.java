@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.config.ConfigDocument;
 import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.ConfigFile;
 import dev.eoslint.analyzer.config.DockerInstruction;
+import dev.eoslint.analyzer.config.EmbeddedFile;
 import dev.eoslint.analyzer.config.ValueStyle;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.FileKind;
@@ -89,11 +90,13 @@ final class ConfigSuppressions {
         .anyMatch(
             entry ->
                 entry.keySite().contains(place)
-                    || (entry.valueSite().contains(place) && !isHeaderOfBlock(entry, line)));
+                    || (entry.valueSite().contains(place) && !allowsComment(entry, line)));
   }
 
-  private static boolean isHeaderOfBlock(ConfigEntry entry, int line) {
-    return entry.style() == ValueStyle.BLOCK && entry.valueSite().startLine() == line;
+  /** A block can have a comment in its header, and an embedded file has comments of its own. */
+  private static boolean allowsComment(ConfigEntry entry, int line) {
+    return entry.style() == ValueStyle.BLOCK
+        && (entry.valueSite().startLine() == line || EmbeddedFile.isNamed(entry.key()));
   }
 
   private Site scope(Comment comment) {

@@ -265,7 +265,7 @@ public final class BootSettings {
                                 key,
                                 BootValues.convert(key, property.value()),
                                 property.site(),
-                                property.key(),
+                                property.spelling(),
                                 false))));
     for (SpringProperty property : view.under(role + ".properties")) {
       settings.add(setting(property.key(), property, role + ".properties." + property.key()));

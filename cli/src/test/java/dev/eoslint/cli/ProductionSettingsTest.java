@@ -1,0 +1,175 @@
+package dev.eoslint.cli;
+
+import static dev.eoslint.cli.SharedLibraryProject.RENTALS;
+import static dev.eoslint.cli.SharedLibraryProject.REPAIRS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The settings that a service gets in production lie over its packaged ones. */
+final class ProductionSettingsTest {
+  private static final String GATE = "--min-severity=warning";
+  private static final String AUTO_COMMITS = " auto-commit-in-transactional-loop";
+  private static final String KEY = "spring.kafka.consumer.enable-auto-commit";
+  private static final String VARIABLE = "SPRING_KAFKA_CONSUMER_ENABLE_AUTO_COMMIT";
+  private static final String CONFIG_MAP = "kind: ConfigMap\nmetadata: {name: tuning}\ndata:\n";
+  private static final String WORKLOAD =
+      """
+      kind: Deployment
+      metadata: {name: rentals}
+      spec:
+        template:
+          spec:
+            volumes: [{name: tuning, configMap: {name: tuning}}]
+            containers:
+              - image: bikes/rentals
+                envFrom: [{configMapRef: {name: tuning}}]
+                volumeMounts: [{name: tuning, mountPath: /config}]
+      """;
+
+  private ScratchProject project;
+
+  @BeforeEach
+  void create(@TempDir Path folder) throws Exception {
+    project = SharedLibraryProject.create(folder);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          prod.properties; ''; KEY=true
+          application-eu.yml; ''; KEY: true
+          prod.env; ''; VARIABLE=true
+          release.yml; '#values.app'; values: {app: {KEY: true}}
+          task.json; '#environment'; {"environment": [{"name": "VARIABLE", "value": "true"}]}
+          stack.yml; '#environment'; environment: [VARIABLE=true]
+          map.yml; '#data.x.properties'; data:~  x.properties: |~    KEY=true
+          """)
+  void fileIsAGapUntilTheSettingsNameIt(String name, String part, String text) throws IOException {
+    String file = "ops/" + name;
+    project.write(file, expand(text));
+    assertThat(project.findings(GATE)).isEmpty();
+    assertThat(project.run("--show-gaps").toString()).contains(file, "under 'configuration'");
+
+    project.write(".eoslint.yml", "configuration:\n  %s: ['%s']".formatted(RENTALS, file + part));
+    assertThat(project.findings(GATE, RENTALS)).containsExactly(file + AUTO_COMMITS);
+    assertThat(project.findings(GATE, REPAIRS)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "gone.yml, is missing",
+    "../prod.yml, is outside",
+    "bad.yml, is malformed",
+    "good.yml#app, nothing under 'app'"
+  })
+  void unusableFileIsAnErrorAtItsEntry(String entry, String reason) throws IOException {
+    project.write("bad.yml", "a: [");
+    project.write("good.yml", "a: b");
+    project.write(".eoslint.yml", "configuration:\n  - " + entry);
+
+    Call.Outcome outcome = project.run(RENTALS);
+
+    assertThat(outcome.exitCode()).isEqualTo(2);
+    assertThat(outcome.err()).contains(".eoslint.yml:2:5", reason);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          application.yml: |~    KEY: {{ .Values.it }}; it: true
+          application.yml: |~{{ .Values.it | indent 4 }}; it: |~  KEY: true
+          application.properties: |~    {{- if .Values.on }}~    KEY={{ .Values.it }}~    {{- end }}; on: true~it: true
+          {{- toYaml .Values.it | nindent 2 }}; it:~  application.yml: |~    KEY: true
+          {{- range $k, $v := .Values.it }}~  {{ $k }}: {{ $v | quote }}~  {{- end }}; it: {VARIABLE: true}
+          """)
+  void valueInAChartsConfigMapIsReportedInItsValuesFile(String data, String values)
+      throws IOException {
+    addChart("");
+    project.write("chart/templates/map.yaml", CONFIG_MAP + "  " + expand(data));
+    project.write("chart/values.yaml", expand(values).replace("true", "false"));
+    project.write("chart/values-dev.yaml", expand(values));
+    assertThat(project.findings(GATE)).isEmpty();
+
+    project.write("chart/values-prod.yaml", expand(values));
+    assertThat(project.findings(GATE)).containsExactly("chart/values-prod.yaml" + AUTO_COMMITS);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{{- with .Values.env }}~env:~{{- toYaml . | nindent 12 }}~{{- end }}",
+        "env:~{{- range .Values.env }}~- name: {{ .name }}~  value: {{ .value | quote }}~{{- end }}"
+      })
+  void variableOfAChartGetsAdviceInItsOwnSpelling(String template) throws IOException {
+    addChart(expand(template).indent(10));
+    project.write("chart/values.yaml", "env: []");
+    project.write(
+        "chart/values-eu.yaml",
+        expand("env: [{name: VARIABLE, value: 'true'}, {name: A, value: b}]"));
+
+    assertThat(project.run(GATE).out())
+        .contains("chart/values-eu.yaml:1", "Set " + VARIABLE + " to false");
+  }
+
+  @Test
+  void eachRegionsGeneratedFileIsJudged() throws IOException {
+    project.write("k8s/base/rentals.yaml", WORKLOAD);
+    for (String region : List.of("eu", "us")) {
+      project.write(
+          "k8s/" + region + "/kustomization.yaml",
+          "configMapGenerator: [{name: tuning, files: [application.yml=own.yml]}]");
+      project.write("k8s/" + region + "/own.yml", KEY + ": " + region.equals("us"));
+    }
+
+    assertThat(project.findings(GATE)).containsExactly("k8s/us/own.yml" + AUTO_COMMITS);
+  }
+
+  @Test
+  void configMapCountsAtItsLineAndOnlyIfItIsMounted() throws IOException {
+    project.write("k8s/rentals.yaml", WORKLOAD);
+    project.write(
+        "k8s/map.yaml",
+        (CONFIG_MAP + expand("  application.yml: |~    a: b~    ---~    KEY: true"))
+            .replace("\n", "\r\n"));
+    assertThat(project.run(GATE).out()).contains("k8s/map.yaml:7:5");
+
+    project.replace("k8s/rentals.yaml", "{name: tuning, mountPath: /config}", "");
+    assertThat(project.findings(GATE)).isEmpty();
+  }
+
+  @Test
+  void findingInAConfigMapCanBeAccepted() throws IOException {
+    project.write("k8s/rentals.yaml", WORKLOAD);
+    project.write("k8s/map.yaml", CONFIG_MAP + expand("  application.yml: |~    KEY: true"));
+    project.run("baseline");
+    assertThat(project.findings(GATE)).isEmpty();
+
+    project.replace(
+        "k8s/map.yaml",
+        KEY,
+        "# eoslint:ignore[auto-commit-in-transactional-loop] replays are harmless\n    " + KEY);
+    assertThat(project.findings(GATE, "--no-baseline")).isEmpty();
+  }
+
+  private void addChart(String ofContainer) throws IOException {
+    project.write("chart/Chart.yaml", "name: rentals");
+    project.write("chart/templates/rentals.yaml", WORKLOAD + ofContainer);
+  }
+
+  private static String expand(String text) {
+    return text.replace("KEY", KEY).replace("VARIABLE", VARIABLE).replace('~', '\n') + "\n";
+  }
+}
