@@ -5,9 +5,7 @@ import dev.eoslint.analyzer.source.Folders;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Names the files that stand in for each other, such as those of two regions or of dev and prod.
@@ -30,18 +28,26 @@ public final class Stages {
   }
 
   /**
-   * Returns those of some alternatives that production can run with: the ones that are named for
-   * it, or else all that are not named for development, or else all.
+   * Returns those of some alternatives that production can run with, or all if none is left. One
+   * that is named for production also displaces the earlier stages, and the base that it overrides.
    */
   public static <T> List<T> inProduction(List<T> all, Function<T, String> path) {
     List<String> paths = all.stream().map(path).distinct().toList();
-    return Stream.<Predicate<String>>of(
-            Guess.PRODUCTION_WORD::occursIn, name -> !Guess.DEVELOPMENT_WORD.occursIn(name))
-        .map(
-            test ->
-                all.stream().filter(each -> test.test(nameOf(path.apply(each), paths))).toList())
-        .filter(some -> !some.isEmpty())
-        .findFirst()
-        .orElse(all);
+    boolean hasProduction =
+        paths.stream().anyMatch(each -> Guess.PRODUCTION_WORD.occursIn(nameOf(each, paths)));
+    List<T> left =
+        all.stream()
+            .filter(each -> !isDisplaced(nameOf(path.apply(each), paths), hasProduction))
+            .toList();
+    return left.isEmpty() ? all : left;
+  }
+
+  private static boolean isDisplaced(String name, boolean hasProduction) {
+    return !Guess.PRODUCTION_WORD.occursIn(name)
+        && (Guess.DEVELOPMENT_WORD.occursIn(name)
+            || (hasProduction
+                && (Guess.STAGE_WORD.occursIn(name)
+                    || wordsOf(name).contains("base")
+                    || name.startsWith("values."))));
   }
 }

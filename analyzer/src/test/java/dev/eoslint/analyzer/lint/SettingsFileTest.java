@@ -172,7 +172,7 @@ final class SettingsFileTest {
   void listsTheKeysWhenNoneIsNear() {
     assertComplaint(
         "profile: strict\n",
-        "eoslint.yml:1:1: There is no setting 'profile'. Allowed: activeProfiles, docsUrl, effects,"
+        "eoslint.yml:1:1: There is no setting 'profile'. Allowed: activeProfiles, configuration, docsUrl, effects,"
             + " exclude, failOn, failOnGaps, guarantees, includeTests, instances, kafkaVersion,"
             + " minimumConfidence, minimumSeverity, overrides, peers, readLibraries, rules, strict, transactionalTopics.");
   }

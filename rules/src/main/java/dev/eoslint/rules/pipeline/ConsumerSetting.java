@@ -34,12 +34,21 @@ record ConsumerSetting(
 
   /** Returns the value of {@code key} in each profile that shows one. */
   static List<ConsumerSetting> of(Consumer reader, String key, KafkaApplication application) {
-    Optional<Consumer> source =
+    List<Consumer> sources =
         application.consuming().assumedSettings().stream()
             .filter(assumed -> assumed.reader().equals(reader.creation()))
             .map(AssumedSettings::source)
             .filter(each -> decides(each, reader, key))
-            .findFirst();
+            .toList();
+    return sources.isEmpty()
+        ? of(reader, Optional.empty(), key, application)
+        : sources.stream()
+            .flatMap(source -> of(reader, Optional.of(source), key, application).stream())
+            .toList();
+  }
+
+  private static List<ConsumerSetting> of(
+      Consumer reader, Optional<Consumer> source, String key, KafkaApplication application) {
     Consumer owner = source.orElse(reader);
     boolean isAssumedPipeline =
         application.consuming().assumedPipelines().stream()

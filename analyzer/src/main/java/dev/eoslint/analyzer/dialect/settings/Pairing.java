@@ -61,11 +61,21 @@ record Pairing(FactCollector facts, Modules modules, ClientUse use) {
     boolean isHandedIn =
         facts.consumers().stream().noneMatch(consumer -> consumer.creation().equals(user));
     List<ClientFact> sources = isHandedIn && !use.idle().isEmpty() ? use.idle() : described;
-    if (sources.size() == 1) {
-      ClientFact source = sources.get(0);
-      facts.addConsumer(source);
-      facts.see(AssumedSettings.class, model -> new AssumedSettings(user, model.consumer(source)));
+    // It does not matter which of several files the consumer gets, if they say the same.
+    if (sources.stream().map(Pairing::guaranteesOf).distinct().count() == 1) {
+      for (ClientFact source : sources) {
+        facts.addConsumer(source);
+        facts.see(
+            AssumedSettings.class, model -> new AssumedSettings(user, model.consumer(source)));
+      }
     }
+  }
+
+  private static List<String> guaranteesOf(ClientFact consumer) {
+    return Stream.of("enable.auto.commit", "isolation.level")
+        .flatMap(consumer::settings)
+        .map(setting -> setting.value().display())
+        .toList();
   }
 
   /**

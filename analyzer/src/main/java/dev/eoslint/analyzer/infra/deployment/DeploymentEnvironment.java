@@ -2,6 +2,8 @@ package dev.eoslint.analyzer.infra.deployment;
 
 import dev.eoslint.analyzer.config.AttachedFile;
 import dev.eoslint.analyzer.config.Stages;
+import dev.eoslint.analyzer.config.placeholder.Placeholders;
+import dev.eoslint.analyzer.config.spring.SpringEnvironment;
 import dev.eoslint.analyzer.infra.workload.Workload;
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.Site;
@@ -139,6 +141,14 @@ public final class DeploymentEnvironment {
 
   private static Map<String, Value> unsure(List<Workload> workloads) {
     Map<String, Value> variables = new LinkedHashMap<>();
+    MountedConfiguration.of(workloads).stream()
+        .filter(file -> SpringEnvironment.reads(file.name()))
+        .flatMap(file -> file.content().entries())
+        .forEach(
+            entry ->
+                variables.put(
+                    entry.key(),
+                    withoutText(entry.key(), Placeholders.parse(entry.value(), entry.site()))));
     merged(workloads).forEach((name, value) -> variables.put(name, withoutText(name, value)));
     return Map.copyOf(variables);
   }

@@ -111,18 +111,28 @@ final class DeploymentEnvironmentTest {
   }
 
   @Test
-  void aMountedConfigurationFileOverridesButProvesNoText() {
+  void aFileOfAWorkloadThatMayRunTheModuleOverridesButProvesNoText() {
     tree.with(
         "k8s/orders.yaml",
         """
         kind: Deployment
         metadata:
-          name: orders
+          name: other
         spec:
           template:
             spec:
               containers:
-                - image: orders
+                - image: third
+        ---
+        kind: Deployment
+        metadata:
+          name: unnamed
+        spec:
+          template:
+            spec:
+              containers:
+                - image: unnamed
+                  volumeMounts: [{name: config, mountPath: /config}]
               volumes:
                 - name: config
                   configMap:

@@ -1,0 +1,5 @@
+package example;
+
+interface Outlet {
+  void emit(String ticket);
+}
