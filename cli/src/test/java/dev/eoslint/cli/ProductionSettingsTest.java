@@ -1,5 +1,6 @@
 package dev.eoslint.cli;
 
+import static dev.eoslint.cli.SharedLibraryProject.PROPERTIES;
 import static dev.eoslint.cli.SharedLibraryProject.RENTALS;
 import static dev.eoslint.cli.SharedLibraryProject.REPAIRS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -135,6 +136,22 @@ final class ProductionSettingsTest {
     }
 
     assertThat(project.findings(GATE)).containsExactly("k8s/us/own.yml" + AUTO_COMMITS);
+  }
+
+  @Test
+  void configServersFolderInItsWorkingDirectoryReachesOnlyItsClients() throws IOException {
+    SharedLibraryProject.addService(project, "server");
+    project.write(
+        "backend/server" + PROPERTIES,
+        "spring.profiles.active=native\nspring.cloud.config.server.native.search-locations=file:/${user.dir}/served");
+    project.write("backend/served/application.yml", KEY + ": true");
+    assertThat(project.findings(GATE, RENTALS)).isEmpty();
+
+    project.write(
+        RENTALS + PROPERTIES,
+        project.read(RENTALS + PROPERTIES) + "spring.config.import=configserver:");
+    assertThat(project.findings(GATE, RENTALS))
+        .containsExactly("backend/served/application.yml" + AUTO_COMMITS);
   }
 
   @Test

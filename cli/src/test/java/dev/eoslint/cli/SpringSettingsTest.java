@@ -48,7 +48,7 @@ final class SpringSettingsTest {
     append(property);
     project.write(".eoslint.yml", settings);
 
-    Call.Outcome outcome = project.run("--show-gaps");
+    Call.Outcome outcome = project.run("--show-gaps", "--fail-on-gaps");
 
     assertThat(outcome.exitCode()).isEqualTo(runs ? 1 : 0);
     assertThat(outcome.toString().contains("switches its bean off")).isNotEqualTo(runs);

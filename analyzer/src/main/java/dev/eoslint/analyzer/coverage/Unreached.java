@@ -50,9 +50,16 @@ public final class Unreached {
     Unreached search = new Unreached(endpoints, flows, known);
     return endpoints.stream()
         .filter(endpoint -> search.near(endpoint).noneMatch(flow -> search.holds(flow, endpoint)))
-        .filter(endpoint -> !search.isGap(endpoint))
+        .filter(endpoint -> !search.isGap(endpoint) && !search.isInDeadClass(endpoint))
         .map(Unreached::gap)
         .toList();
+  }
+
+  private boolean isInDeadClass(Endpoint endpoint) {
+    return gapsByFile.getOrDefault(endpoint.site().file(), List.of()).stream()
+        .anyMatch(
+            gap ->
+                gap.kind() == CoverageGap.Kind.DEAD_CODE && gap.site().contains(endpoint.site()));
   }
 
   private Stream<Flow> near(Endpoint endpoint) {

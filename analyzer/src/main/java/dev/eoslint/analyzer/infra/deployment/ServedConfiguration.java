@@ -26,7 +26,8 @@ import java.util.stream.Stream;
  */
 final class ServedConfiguration {
   private static final String LOCATIONS = "spring.cloud.config.server.native.search-locations";
-  private static final Pattern LOCATION = Pattern.compile("(?:optional:)?(classpath:/*|file:)(.*)");
+  private static final Pattern LOCATION =
+      Pattern.compile("(?:optional:)?(classpath:/*|file:)(?:/*\\$\\{user\\.dir}/)?(.*)");
 
   private final ConfigurationFiles files;
   private final Modules modules;

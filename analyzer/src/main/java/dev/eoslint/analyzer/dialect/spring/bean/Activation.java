@@ -10,12 +10,16 @@ import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Tells whether Spring runs the application's own code: yes, no or unknown. A no needs a Boot
  * application whose registrations are all known, so a library or a sketch counts as running.
  */
 public final class Activation {
+  private static final Set<String> LISTENERS =
+      Set.of("KafkaListener", "KafkaListeners", "KafkaHandler");
+
   private final ModuleContext module;
   private final BootApplications applications;
   private final Map<TypeSymbol, Optional<String>> obstacles = new HashMap<>();
@@ -65,9 +69,8 @@ public final class Activation {
 
   private static boolean hasListener(TypeSymbol type) {
     return type.declaration().methods().stream()
-        .anyMatch(
-            method ->
-                method.hasAnnotation("KafkaListener") || method.hasAnnotation("KafkaHandler"));
+        .flatMap(method -> method.annotations().stream())
+        .anyMatch(annotation -> LISTENERS.contains(annotation.simpleName()));
   }
 
   private boolean mayBeCreatedByCode(TypeSymbol type) {

@@ -27,6 +27,8 @@ public final class Components {
           "Lazy",
           "PropertySource",
           "EnableKafka",
+          "EnableKafkaStreams",
+          "EnableScheduling",
           "KafkaListener",
           "EnableTransactionManagement",
           "EnableConfigurationProperties",

@@ -94,10 +94,10 @@ public final class SpringListeners {
 
   private static CoverageGap neverStarted(Listener listener, String obstacle) {
     return new CoverageGap(
-        listener.annotation().site(),
+        listener.bean().declaration().site(),
         CoverageGap.Kind.DEAD_CODE,
         "The listener '%s' was not checked, since %s."
-            .formatted(listener.method().displayName(), obstacle),
+            .formatted(listener.bean().displayName(), obstacle),
         "If production runs it, name its settings under 'configuration', or register its class.");
   }
 
