@@ -19,8 +19,10 @@ readonly output=$scratch/output
 readonly finding=auto-commit-in-transactional-loop
 # Sources whose only warning needs strict mode.
 readonly lowered=$home/maven-plugin/src/it/strict/src
-# Every Java process here is too short for the optimizing compiler to pay off.
-export JAVA_TOOL_OPTIONS="${JAVA_TOOL_OPTIONS:-} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m"
+# Every Java process here is too short for the optimizing compiler to pay off. Several hundred of them load the
+# same classes, so only .ci/distribution has those verified.
+export JAVA_TOOL_OPTIONS="${JAVA_TOOL_OPTIONS:-} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m \
+-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote"
 # No script reuses the results of another, or leaves any in the home folder.
 export EOSLINT_CACHE=${EOSLINT_CACHE:-$scratch/cache}
 

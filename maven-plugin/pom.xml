@@ -137,7 +137,7 @@
                 <goal>verify</goal>
               </goals>
               <localRepositoryPath>${project.build.directory}/it-repository</localRepositoryPath>
-              <mavenOpts>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</mavenOpts>
+              <mavenOpts>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</mavenOpts>
               <mergeUserSettings>true</mergeUserSettings>
               <postBuildHookScript>check-build</postBuildHookScript>
               <!-- Only the test 'reuse' may depend on an earlier build. -->

@@ -16,8 +16,6 @@ import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import dev.eoslint.analyzer.checker.ModelChecker;
 import dev.eoslint.analyzer.checker.Violation;
 import dev.eoslint.analyzer.dialect.spi.TextParser;
@@ -48,10 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 final class ArchitectureTest {
 
-  private static final JavaClasses PRODUCT =
-      new ClassFileImporter()
-          .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-          .importPackages("dev.eoslint");
+  private static final JavaClasses PRODUCT = ProductClasses.ALL;
 
   private static final String ANALYZER = "dev.eoslint.analyzer";
   private static final String RULES = "dev.eoslint.rules";
