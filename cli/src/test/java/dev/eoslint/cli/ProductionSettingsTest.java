@@ -117,6 +117,9 @@ final class ProductionSettingsTest {
   void variableOfAChartGetsAdviceInItsOwnSpelling(String template) throws IOException {
     addChart(expand(template).indent(10));
     project.write("chart/values.yaml", "env: []");
+    project.write("chart/values-dev.yaml", expand("env: [{name: VARIABLE, value: 'true'}]"));
+    assertThat(project.findings(GATE)).isEmpty();
+
     project.write(
         "chart/values-eu.yaml",
         expand("env: [{name: VARIABLE, value: 'true'}, {name: A, value: b}]"));
@@ -136,6 +139,45 @@ final class ProductionSettingsTest {
     }
 
     assertThat(project.findings(GATE)).containsExactly("k8s/us/own.yml" + AUTO_COMMITS);
+
+    project.write(".eoslint.yml", "activeProfiles: [default]");
+    assertThat(project.findings(GATE)).containsExactly("k8s/us/own.yml" + AUTO_COMMITS);
+  }
+
+  @Test
+  void configMapsOfOneNameStayWithTheirServices() throws IOException {
+    for (String service : List.of("rentals", "repairs")) {
+      project.write("k8s/" + service + "/app.yaml", WORKLOAD.replace("rentals", service));
+      project.write(
+          "k8s/" + service + "/map.yaml",
+          CONFIG_MAP + expand("  application.yml: |~    KEY: " + service.equals("repairs")));
+    }
+
+    assertThat(project.findings(GATE, RENTALS)).isEmpty();
+    assertThat(project.findings(GATE, REPAIRS))
+        .containsExactly("k8s/repairs/map.yaml" + AUTO_COMMITS);
+  }
+
+  @Test
+  void fileOfASidecarOrOfDevelopmentIsLeftOut() throws IOException {
+    project.write("k8s/rentals.yaml", WORKLOAD);
+    project.write("k8s/dev/map.yaml", CONFIG_MAP + expand("  application.yml: |~    KEY: true"));
+    assertThat(project.findings(GATE)).isEmpty();
+
+    project.move("k8s/dev/map.yaml", "k8s/map.yaml");
+    project.write(
+        "k8s/rentals.yaml",
+        WORKLOAD.replace("bikes/rentals", "bikes/audit")
+            + "        - {name: app, image: bikes/rentals}\n");
+    assertThat(project.findings(GATE)).isEmpty();
+  }
+
+  @Test
+  void fileThatIsNamedWithoutItsPartStaysAGap() throws IOException {
+    project.write("k8s/map.yaml", CONFIG_MAP + expand("  application.yml: |~    KEY: true"));
+    project.write(".eoslint.yml", "configuration: [k8s/map.yaml]");
+
+    assertThat(project.run("--show-gaps").toString()).contains("k8s/map.yaml:5", "FILE#KEY");
   }
 
   @Test

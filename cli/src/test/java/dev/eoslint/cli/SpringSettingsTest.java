@@ -83,6 +83,22 @@ final class SpringSettingsTest {
   }
 
   @Test
+  void listenerOfABeanMethodIsOffUntilSomeFileMaySwitchItOn() throws IOException {
+    SharedLibraryProject.removeKey(project);
+    append("rides.charged=false");
+    project.replace(
+        RENTALS + SOURCES + "Starts.java", "@org.springframework.stereotype.Component", "");
+    project.replace(
+        RENTALS + SOURCES + "App.java",
+        "{}",
+        "{ @Bean @ConditionalOnProperty(\"rides.charged\") Starts starts() { return new Starts(); } }");
+    assertThat(project.findings(GATE)).isEmpty();
+
+    project.write("ops/release.yaml", "values: {rides: {charged: true}}");
+    assertThat(project.findings(GATE)).containsExactly(SharedLibraryProject.KEYLESS);
+  }
+
+  @Test
   void lineThatAllModulesAndProfilesLackIsOneFindingInTheCommonFile() throws IOException {
     project.replace(REPAIRS + "/pom.xml", "common", "other");
     SharedLibraryProject.addListener(project, LIBRARY, "Fines", "");

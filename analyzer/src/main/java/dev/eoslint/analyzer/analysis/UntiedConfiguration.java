@@ -31,7 +31,7 @@ record UntiedConfiguration(Workspace workspace, KafkaApplication application) {
           FileKind.SHELL);
 
   List<CoverageGap> gapsIn(List<SourceFile> files) {
-    Set<String> tied = new HashSet<>(workspace.environment().attachedSources());
+    Set<String> tied = new HashSet<>();
     Stream.of(
             application.producers(), application.consumers(), application.streams().applications())
         .<Client>flatMap(List::stream)
@@ -63,7 +63,7 @@ record UntiedConfiguration(Workspace workspace, KafkaApplication application) {
                     site,
                     CoverageGap.Kind.UNKNOWN_SETTING,
                     "The Kafka settings in this file were not checked: no client is seen to get them.",
-                    "If production uses them, name the file under 'configuration' in the settings."))
+                    "If production uses them, name the file, or its part as FILE#KEY, under 'configuration' in the settings."))
         .toList();
   }
 

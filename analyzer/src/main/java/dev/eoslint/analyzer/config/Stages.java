@@ -3,9 +3,11 @@ package dev.eoslint.analyzer.config;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.source.Folders;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Names the files that stand in for each other, such as those of two regions or of dev and prod.
@@ -33,8 +35,7 @@ public final class Stages {
    */
   public static <T> List<T> inProduction(List<T> all, Function<T, String> path) {
     List<String> paths = all.stream().map(path).distinct().toList();
-    boolean hasProduction =
-        paths.stream().anyMatch(each -> Guess.PRODUCTION_WORD.occursIn(nameOf(each, paths)));
+    boolean hasProduction = paths.stream().anyMatch(each -> isProduction(nameOf(each, paths)));
     List<T> left =
         all.stream()
             .filter(each -> !isDisplaced(nameOf(path.apply(each), paths), hasProduction))
@@ -43,11 +44,25 @@ public final class Stages {
   }
 
   private static boolean isDisplaced(String name, boolean hasProduction) {
-    return !Guess.PRODUCTION_WORD.occursIn(name)
+    return !isProduction(name)
         && (Guess.DEVELOPMENT_WORD.occursIn(name)
             || (hasProduction
                 && (Guess.STAGE_WORD.occursIn(name)
                     || wordsOf(name).contains("base")
                     || name.startsWith("values."))));
+  }
+
+  private static boolean isProduction(String name) {
+    return Guess.PRODUCTION_WORD.occursIn(name)
+        && Collections.disjoint(wordsOf(name), List.of("non", "pre"));
+  }
+
+  /**
+   * Returns whether a file or its folder is named for development, even if it has no alternative.
+   */
+  public static boolean isForDevelopment(String path) {
+    return Stream.of(path, Folders.parent(path))
+        .flatMap(each -> wordsOf(Folders.name(each)).stream())
+        .anyMatch(word -> Guess.DEVELOPMENT_WORD.matches(word) && Guess.STAGE_WORD.matches(word));
   }
 }

@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.ConfigFile;
 import dev.eoslint.analyzer.config.ConfigReaders;
 import dev.eoslint.analyzer.config.ConfigurationFiles;
+import dev.eoslint.analyzer.config.Stages;
 import dev.eoslint.analyzer.config.microprofile.MicroProfileConfig;
 import dev.eoslint.analyzer.config.placeholder.InstanceUniqueNames;
 import dev.eoslint.analyzer.config.placeholder.Placeholders;
@@ -122,7 +123,11 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
         library
             ? List.of()
             : ClassPathResources.visible(
-                unit, moduleFiles, file -> isRelevant(file) && countsWhereItLies(file));
+                unit,
+                moduleFiles,
+                file ->
+                    isRelevant(file)
+                        && (!SpringEnvironment.reads(file.path()) || countsWhereItLies(file)));
     SpringEnvironment environment =
         SpringEnvironment.of(
                 Stream.concat(files.stream(), envFiles())
@@ -144,13 +149,12 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
     return isSharedLibrary() ? List.of() : deployments.attachedTo(unit.main());
   }
 
-  /** Returns the attached files that neither a framework nor any code is seen to load. */
+  /** Returns the attached files that no code is seen to load. */
   public List<AttachedFile> unloadedAttachments() {
+    Set<ConfigFile> seen = new HashSet<>();
     return attached().stream()
         .filter(
-            file ->
-                !SpringEnvironment.reads(file.name())
-                    && file.sources().noneMatch(loadedByCode::contains))
+            file -> seen.add(file.content()) && file.sources().noneMatch(loadedByCode::contains))
         .toList();
   }
 
@@ -354,14 +358,16 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
       contents.remove("");
     } else if (contents.isEmpty()) {
       new NamedProperties(unit, modules, moduleFiles, Set.of(FileKind.PROPERTIES, FileKind.HOCON))
-          .meantBy(name, fromFile)
-          .forEach(
-              file ->
-                  contents.put(
-                      file.path(),
-                      reader
-                          .read(file)
-                          .orElseGet(() -> ConfigReaders.properties().read(reader.text(file)))));
+          .meantBy(name, fromFile).stream()
+              .filter(file -> !name.contains("*") || !Stages.isForDevelopment(file.path()))
+              .forEach(
+                  file ->
+                      contents.put(
+                          file.path(),
+                          reader
+                              .read(file)
+                              .orElseGet(
+                                  () -> ConfigReaders.properties().read(reader.text(file)))));
     }
     return contents;
   }

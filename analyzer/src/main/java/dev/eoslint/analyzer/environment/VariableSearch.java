@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.environment;
 import dev.eoslint.analyzer.config.ConfigDocument;
 import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.placeholder.Placeholders;
+import dev.eoslint.analyzer.config.spring.SpringEnvironment;
 import dev.eoslint.analyzer.config.spring.SpringNames;
 import dev.eoslint.analyzer.model.Environments;
 import dev.eoslint.analyzer.model.Value;
@@ -54,6 +55,20 @@ public final class VariableSearch {
     return configurations.isSharedLibrary() || name.equals(name.toUpperCase(Locale.ROOT))
         ? Optional.empty()
         : definitions.computeIfAbsent(name, this::findDefinition);
+  }
+
+  /**
+   * Returns whether it has such a constant, and no file has it under a key such as a chart's
+   * values.
+   */
+  public boolean isFixed(String name) {
+    Pattern nested = Pattern.compile("\\." + spellings(name) + "$");
+    return onlyDefinition(name).isPresent()
+        && configurations
+            .settingDocuments(Pattern.compile(spellings(name.substring(name.lastIndexOf('.') + 1))))
+            .filter(document -> !SpringEnvironment.reads(document.path()))
+            .flatMap(document -> document.entries().stream())
+            .noneMatch(entry -> nested.matcher(entry.key()).find());
   }
 
   private Optional<Value> findDefinition(String name) {

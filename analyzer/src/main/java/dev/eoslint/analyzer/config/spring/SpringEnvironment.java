@@ -5,11 +5,13 @@ import dev.eoslint.analyzer.config.ConfigDocument;
 import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.ConfigFile;
 import dev.eoslint.analyzer.knowledge.DataTable;
+import dev.eoslint.analyzer.model.Environments;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.source.Deferred;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -118,7 +120,13 @@ public final class SpringEnvironment {
                     layers.add(
                         new RankedLayer(
                             named,
-                            Layer.of(document, file.stage().or(named::profile)),
+                            Layer.of(
+                                document,
+                                named
+                                    .profile()
+                                    .filter(Environments::isDevelopment)
+                                    .or(file::stage)
+                                    .or(named::profile)),
                             layers.size() + 1)));
       }
     }
@@ -146,7 +154,15 @@ public final class SpringEnvironment {
 
   private List<String> findProfiles() {
     if (!fixedProfiles.isEmpty()) {
-      return List.of();
+      // The same profiles can be active in several regions.
+      List<String> stages =
+          layers.stream()
+              .filter(each -> !each.layer().fileProfile().equals(each.file().profile()))
+              .flatMap(each -> each.layer().fileProfile().stream())
+              .distinct()
+              .sorted()
+              .toList();
+      return Collections.disjoint(stages, fixedProfiles) ? stages : List.of();
     }
     Set<String> names = new TreeSet<>();
     layers.forEach(layer -> names.addAll(layer.layer().profileNames()));
@@ -237,8 +253,8 @@ public final class SpringEnvironment {
   }
 
   /**
-   * Returns this environment with a single, unnamed view in which {@code profiles} are active. With
-   * an empty list, each profile keeps its own view.
+   * Returns this environment with an unnamed view, and one for each stage, in which {@code
+   * profiles} are active. With an empty list, each profile keeps its own view.
    */
   public SpringEnvironment withActiveProfiles(List<String> profiles) {
     return new SpringEnvironment(

@@ -1,12 +1,10 @@
 package dev.eoslint.analyzer.infra.deployment;
 
 import dev.eoslint.analyzer.config.AttachedFile;
-import dev.eoslint.analyzer.config.Stages;
 import dev.eoslint.analyzer.config.placeholder.Placeholders;
 import dev.eoslint.analyzer.config.spring.SpringEnvironment;
 import dev.eoslint.analyzer.infra.workload.Workload;
 import dev.eoslint.analyzer.model.ApplicationModule;
-import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.source.Deferred;
 import dev.eoslint.analyzer.source.FileKind;
@@ -141,7 +139,9 @@ public final class DeploymentEnvironment {
 
   private static Map<String, Value> unsure(List<Workload> workloads) {
     Map<String, Value> variables = new LinkedHashMap<>();
-    MountedConfiguration.of(workloads).stream()
+    workloads.stream()
+        .flatMap(workload -> workload.containers().stream())
+        .flatMap(container -> container.files().stream())
         .filter(file -> SpringEnvironment.reads(file.name()))
         .flatMap(file -> file.content().entries())
         .forEach(
@@ -186,12 +186,7 @@ public final class DeploymentEnvironment {
     all.forEach(
         (name, values) ->
             merged.put(
-                name,
-                merged(
-                    name,
-                    Stages.inProduction(
-                        values, value -> value.innermostOrigin().map(Site::file).orElse("")),
-                    setters.getOrDefault(name, 0) == workloads.size())));
+                name, merged(name, values, setters.getOrDefault(name, 0) == workloads.size())));
     return Map.copyOf(merged);
   }
 

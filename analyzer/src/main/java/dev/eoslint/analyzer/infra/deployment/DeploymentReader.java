@@ -86,7 +86,9 @@ public final class DeploymentReader {
           environment
               .with(
                   module,
-                  MountedConfiguration.of(running.getOrDefault(module, List.of())),
+                  new MountedConfiguration(
+                          module, running.getOrDefault(module, List.of()), workloads)
+                      .files(),
                   Map.of())
               .with(module, served.of(module), Map.of());
     }
@@ -193,10 +195,12 @@ public final class DeploymentReader {
     plain.forEach(workload -> addContainers(workload, "", List.of(), false));
     parts.addAll(plain);
     int reading = 0;
-    for (List<Workload> workloads : charts.readings()) {
+    for (HelmReader.Reading chart : charts.readings()) {
+      List<Workload> workloads = chart.workloads();
       String readingName = "reading " + reading++;
       workloads.forEach(workload -> addContainers(workload, readingName, List.of(), false));
-      parts.addAll(workloads);
+      workloads.forEach(
+          workload -> parts.add(chart.inProduction() ? workload : workload.withoutSettings()));
     }
     return parts;
   }

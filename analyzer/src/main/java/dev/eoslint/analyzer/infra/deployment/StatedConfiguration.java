@@ -5,7 +5,6 @@ import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.ConfigFile;
 import dev.eoslint.analyzer.config.ConfigurationFiles;
 import dev.eoslint.analyzer.config.FlatKeys;
-import dev.eoslint.analyzer.config.spring.SpringEnvironment;
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.RuntimeFacts;
 import dev.eoslint.analyzer.model.Value;
@@ -65,10 +64,8 @@ public final class StatedConfiguration {
                     entries -> entries.stream().filter(entry -> !isVariable(entry)).toList());
         // A framework takes it as its own file, and other code loads it by its name.
         List<AttachedFile> layers =
-            Stream.concat(
-                    Stream.of("application.yml"),
-                    Stream.of(Folders.name(each.file()))
-                        .filter(name -> !SpringEnvironment.reads(name)))
+            Stream.of(Folders.name(each.file()), "application.yml")
+                .distinct()
                 .map(name -> new AttachedFile(name, properties))
                 .toList();
         for (ApplicationModule application : applications) {

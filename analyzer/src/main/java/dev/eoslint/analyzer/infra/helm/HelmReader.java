@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.ConfigFile;
 import dev.eoslint.analyzer.config.ConfigReaders;
 import dev.eoslint.analyzer.config.ConfigurationFiles;
+import dev.eoslint.analyzer.config.Stages;
 import dev.eoslint.analyzer.infra.kubernetes.KubernetesReader;
 import dev.eoslint.analyzer.infra.workload.ManifestScan;
 import dev.eoslint.analyzer.infra.workload.ManifestView;
@@ -106,41 +107,44 @@ public final class HelmReader {
     return owner(file.folder(), charts.keySet()).isPresent();
   }
 
+  /** What a chart runs with one values file, and whether production can use that file. */
+  public record Reading(List<Workload> workloads, boolean inProduction) {}
+
   /** Returns what the charts run, once for each of their values files. */
-  public List<List<Workload>> readings() {
+  public List<Reading> readings() {
     return charts.values().stream().flatMap(chart -> readings(chart).stream()).toList();
   }
 
-  private List<List<Workload>> readings(HelmChart chart) {
+  private List<Reading> readings(HelmChart chart) {
     if (chart.templates().isEmpty()) {
       return List.of();
     }
-    List<List<Workload>> readings = new ArrayList<>();
+    List<Reading> readings = new ArrayList<>();
     Map<List<String>, ConfigFile> parsed = new HashMap<>();
     List<SourceText> templates =
         chart.templates().stream()
             .map(files::text)
             .filter(text -> ManifestScan.mayMatter(text.content()))
             .toList();
-    valuesOf(chart)
-        .forEach(
-            (file, values) -> {
-              KubernetesReader reader =
-                  KubernetesReader.ofChart(
-                      chart.folder(), chart.name(), HelmVariables.of(values), file, files);
-              for (SourceText written : templates) {
-                SourceText text = new CopiedValues(new HelmTemplate(written, values)).marked();
-                HelmTemplate template = new HelmTemplate(text, values);
-                parsed
-                    .computeIfAbsent(
-                        List.of(text.path(), text.content()),
-                        first -> ConfigReaders.yaml().read(text))
-                    .mapEntries(new CopiedValues(template)::addedTo)
-                    .documents()
-                    .forEach(document -> reader.add(ManifestView.of(document, template)));
-              }
-              readings.add(reader.workloads());
-            });
+    Map<String, HelmValues> byFile = valuesOf(chart);
+    List<String> inProduction = Stages.inProduction(List.copyOf(byFile.keySet()), file -> file);
+    byFile.forEach(
+        (file, values) -> {
+          KubernetesReader reader =
+              KubernetesReader.ofChart(
+                  chart.folder(), chart.name(), HelmVariables.of(values), file, files);
+          for (SourceText written : templates) {
+            SourceText text = new CopiedValues(new HelmTemplate(written, values)).marked();
+            HelmTemplate template = new HelmTemplate(text, values);
+            parsed
+                .computeIfAbsent(
+                    List.of(text.path(), text.content()), first -> ConfigReaders.yaml().read(text))
+                .mapEntries(new CopiedValues(template)::addedTo)
+                .documents()
+                .forEach(document -> reader.add(ManifestView.of(document, template)));
+          }
+          readings.add(new Reading(reader.workloads(), inProduction.contains(file)));
+        });
     return readings;
   }
 

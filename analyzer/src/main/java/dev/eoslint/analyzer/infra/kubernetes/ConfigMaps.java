@@ -73,7 +73,9 @@ final class ConfigMaps {
 
   /** Returns the configuration files of the volumes that a container of a pod mounts. */
   List<MountedFile> mountedBy(ManifestView container, ManifestView pod) {
-    if (values.isPresent() && container.items("volumeMounts").isEmpty()) {
+    if (values.isPresent()
+        && pod.items("spec.containers").stream()
+            .allMatch(each -> each.items("volumeMounts").isEmpty())) {
       // A chart can write its mounts with a helper, which is not rendered.
       return pod.items("spec.volumes").stream()
           .flatMap(volume -> filesOf(volume.below("configMap")))

@@ -95,6 +95,23 @@ public record Workload(
         build);
   }
 
+  /** Returns this workload without the variables and files of its containers. */
+  public Workload withoutSettings() {
+    return new Workload(
+        platform,
+        scope,
+        name,
+        displayName,
+        kind,
+        declaration,
+        names,
+        instances,
+        containers.stream().map(WorkloadContainer::withoutSettings).toList(),
+        labels,
+        chart,
+        build);
+  }
+
   /** Returns this workload with what another part says of it. */
   Workload merge(Workload other) {
     Workload main = isComplete() || !other.isComplete() ? this : other;

@@ -63,6 +63,10 @@ public record WorkloadContainer(
         .collect(Collectors.toSet());
   }
 
+  WorkloadContainer withoutSettings() {
+    return new WorkloadContainer(name, image, tag, Map.of(), replaced, options, List.of());
+  }
+
   /** Returns this container with what another file says of it. */
   WorkloadContainer merge(WorkloadContainer other) {
     Map<String, List<Value>> merged = new LinkedHashMap<>(variables);

@@ -2,7 +2,8 @@ package dev.eoslint.analyzer.dialect.spring.bean;
 
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.dialect.spring.bean.BeanConditions.Match;
-import dev.eoslint.analyzer.engine.query.CalledNames;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaProject;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
@@ -58,7 +59,7 @@ public final class Activation {
     } else if (hasListener(type)
         && applications.isInMainModule(type.file().path())
         && applications.leaveOut(type)) {
-      obstacle = Optional.of("no scan or import makes its class a bean");
+      obstacle = Optional.of("nothing that runs makes its class a bean");
     }
     return obstacle.filter(any -> !mayBeCreatedByCode(type));
   }
@@ -81,7 +82,18 @@ public final class Activation {
         || project.mentions(name + "::new")
         || project.filesContaining(name).stream()
             .flatMap(file -> project.typesIn(file).stream())
-            .anyMatch(
-                user -> CalledNames.in(user.declaration()).contains(CalledNames.ofCreation(name)));
+            .anyMatch(user -> hasLiveCreation(user, name));
+  }
+
+  private boolean hasLiveCreation(TypeSymbol user, String name) {
+    BeanConditions conditions = BeanConditions.ofOwnCode(module);
+    return TreeWalk.find(Expression.Creation.class, user.declaration())
+        .filter(creation -> creation.type().simpleName().equals(name))
+        .anyMatch(
+            creation ->
+                user.declaredMethods(
+                        method ->
+                            method.hasAnnotation("Bean") && method.site().contains(creation.site()))
+                    .noneMatch(maker -> conditions.of(user).and(conditions.of(maker)) == Match.NO));
   }
 }

@@ -148,7 +148,7 @@ record BeanConditions(ModuleContext module, boolean ofLibrary) {
     Configurations configurations = module.configurations();
     return configurations.springEnvironment().complete()
         && !configurations.hasUnreadPropertySources()
-        && new VariableSearch(configurations).onlyDefinition(name).isPresent();
+        && new VariableSearch(configurations).isFixed(name);
   }
 
   private Match onClasses(Annotation annotation, TypeSymbol scope, boolean wanted) {

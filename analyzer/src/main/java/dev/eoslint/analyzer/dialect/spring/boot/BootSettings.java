@@ -234,9 +234,11 @@ public final class BootSettings {
     return view.under("spring").stream()
         .map(property -> property.site().file())
         .filter(file -> file.startsWith("application", file.lastIndexOf('/') + 1))
-        // A line in the file of one profile would leave the others without it.
+        // A line in the file of one profile would miss the others, and one in a served file would
+        // reach other services.
         .max(
             Comparator.comparing((String file) -> !Folders.name(file).contains("-"))
+                .thenComparing(file -> Folders.parent(file).endsWith("resources"))
                 .thenComparing(Comparator.naturalOrder()))
         .orElse("application.properties");
   }
