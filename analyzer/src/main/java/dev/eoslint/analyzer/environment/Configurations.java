@@ -262,6 +262,28 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
     return standalone;
   }
 
+  /** Returns the files about Kafka in shared modules that code names, but was not seen to load. */
+  public Map<SourceFile, ConfigFile> namedSharedFiles() {
+    Map<SourceFile, ConfigFile> named = new LinkedHashMap<>();
+    moduleFiles
+        .of(
+            unit.classPath().stream()
+                .filter(
+                    each ->
+                        isSharedLibrary()
+                            || !(unit.members().contains(each) || modules.isService(each)))
+                .toList())
+        .filter(
+            file ->
+                file.matters()
+                    && isRelevant(file)
+                    && !file.isInLibrary()
+                    && !loadedByCode.contains(file.path())
+                    && project.mentions(file.name() + '"'))
+        .forEach(file -> reader.read(file).ifPresent(content -> named.put(file, content)));
+    return named;
+  }
+
   /** Returns the unit's own files, other than Java sources, that hold one of {@code words}. */
   public Map<SourceFile, SourceText> ownFilesWith(List<String> words) {
     return filesWith(words, unit.members());

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.lint;
 
+import dev.eoslint.analyzer.model.AssumedSettings;
 import dev.eoslint.analyzer.model.ClassPathAdvice;
 import dev.eoslint.analyzer.model.Consumer;
 import dev.eoslint.analyzer.model.CoverageGap;
@@ -71,10 +72,8 @@ record UndecidedChecks(KafkaApplication application, SourceTree sources, Predica
 
   private Optional<Undecided> undecided(Check check, Pipeline pipeline) {
     Consumer consumer = pipeline.consumer();
-    if (application.consuming().assumedSettings().stream()
-        .anyMatch(
-            assumed ->
-                assumed.reader().equals(consumer.creation()) && decides(assumed.source(), check))) {
+    if (AssumedSettings.agreeingOn(check.key(), consumer, application).stream()
+        .anyMatch(source -> decides(source, check))) {
       return Optional.empty();
     }
     List<Grounds.Gap> ofVerdict =

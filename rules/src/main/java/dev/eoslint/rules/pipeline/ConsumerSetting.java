@@ -35,9 +35,7 @@ record ConsumerSetting(
   /** Returns the value of {@code key} in each profile that shows one. */
   static List<ConsumerSetting> of(Consumer reader, String key, KafkaApplication application) {
     List<Consumer> sources =
-        application.consuming().assumedSettings().stream()
-            .filter(assumed -> assumed.reader().equals(reader.creation()))
-            .map(AssumedSettings::source)
+        AssumedSettings.agreeingOn(key, reader, application).stream()
             .filter(each -> decides(each, reader, key))
             .toList();
     return sources.isEmpty()
@@ -60,7 +58,7 @@ record ConsumerSetting(
       }
       List<String> assumptions = new ArrayList<>();
       source.ifPresent(
-          any -> assumptions.add("the consumer gets these settings, as the module has no others"));
+          any -> assumptions.add("the consumer gets these settings, as no others fit it better"));
       if (isAssumedPipeline) {
         assumptions.add("this consumer feeds the transactional producer");
       }

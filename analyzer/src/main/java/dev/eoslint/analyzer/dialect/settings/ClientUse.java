@@ -10,7 +10,6 @@ import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Site;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -99,18 +98,21 @@ record ClientUse(
         && (producers.isEmpty() || !producers.stream().allMatch(ClientFact::isComplete));
   }
 
-  /** Returns the consumer at work whose settings come from outside, if there is exactly one. */
-  Optional<Site> onlyOpenUser() {
-    List<Site> open =
-        users.entrySet().stream()
-            .filter(user -> user.getValue().stream().allMatch(ClientUse::isOpen))
-            .map(Map.Entry::getKey)
-            .toList();
-    return open.size() == 1 ? Optional.of(open.get(0)) : Optional.empty();
+  /** Returns the consumers at work whose settings come from outside. */
+  List<Site> openUsers() {
+    return users.entrySet().stream()
+        .filter(user -> user.getValue().stream().allMatch(ClientUse::isOpen))
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
-  /** A framework that has names of its own for the keys reads no file with Kafka's. */
+  /**
+   * A framework that has names of its own for the keys reads no file with Kafka's. A map without an
+   * address is only a part of the settings.
+   */
   private static boolean isOpen(ClientConfig config) {
-    return !config.complete() && config.unreadSource().isEmpty() && config.naming().isEmpty();
+    return !config.complete()
+        && (config.unreadSource().isEmpty() || !config.mentions("bootstrap.servers"))
+        && config.naming().isEmpty();
   }
 }

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -29,7 +30,7 @@ record Pairing(FactCollector facts, Modules modules, ClientUse use) {
    */
   void pair(List<ClientFact> described) {
     if (!use.users().isEmpty()) {
-      use.onlyOpenUser().ifPresent(user -> fillIn(user, described));
+      fillIn(described);
       return;
     }
     Map<Site, ClientFact> candidates = new TreeMap<>();
@@ -56,26 +57,55 @@ record Pairing(FactCollector facts, Modules modules, ClientUse use) {
     }
   }
 
+  /**
+   * Gives the settings to the only consumer that lacks its own, or else to the transactional ones.
+   */
+  void fillIn(List<ClientFact> described) {
+    List<Site> open = use.openUsers();
+    for (Site user : open) {
+      if (isTransactional(user)) {
+        fillIn(user, preferring(this::isBesideId, preferring(Pairing::hasGroup, described)));
+      } else if (open.size() == 1) {
+        fillIn(user, described);
+      }
+    }
+  }
+
   private void fillIn(Site user, List<ClientFact> described) {
     // A consumer that is created but never seen to poll can be the one that a loop is handed.
     boolean isHandedIn =
         facts.consumers().stream().noneMatch(consumer -> consumer.creation().equals(user));
     List<ClientFact> sources = isHandedIn && !use.idle().isEmpty() ? use.idle() : described;
-    // It does not matter which of several files the consumer gets, if they say the same.
-    if (sources.stream().map(Pairing::guaranteesOf).distinct().count() == 1) {
-      for (ClientFact source : sources) {
-        facts.addConsumer(source);
-        facts.see(
-            AssumedSettings.class, model -> new AssumedSettings(user, model.consumer(source)));
-      }
+    for (ClientFact source : sources) {
+      facts.addConsumer(source);
+      facts.see(AssumedSettings.class, model -> new AssumedSettings(user, model.consumer(source)));
     }
   }
 
-  private static List<String> guaranteesOf(ClientFact consumer) {
-    return Stream.of("enable.auto.commit", "isolation.level")
-        .flatMap(consumer::settings)
-        .map(setting -> setting.value().display())
-        .toList();
+  private static List<ClientFact> preferring(Predicate<ClientFact> fits, List<ClientFact> all) {
+    List<ClientFact> fitting = all.stream().filter(fits).toList();
+    return fitting.isEmpty() ? all : fitting;
+  }
+
+  private static boolean hasGroup(ClientFact consumer) {
+    return consumer.settings(UnusedSettings.GROUP_ID).findAny().isPresent();
+  }
+
+  private boolean isTransactional(Site user) {
+    return facts.pipelines().stream()
+        .filter(each -> !each.transactions().isEmpty() || !each.ownTransactions().isEmpty())
+        .anyMatch(
+            each -> each.consumer().map(ClientFact::creation).orElse(each.entry()).equals(user));
+  }
+
+  /**
+   * Of several files with all clients' settings, a transaction can only run with those that have an
+   * id.
+   */
+  private boolean isBesideId(ClientFact consumer) {
+    return !consumer.creation().isInCode()
+        && beside(consumer, facts.producers(), file -> file).stream()
+            .anyMatch(producer -> idOf(producer).isPresent());
   }
 
   /**

@@ -102,6 +102,11 @@ public final class SettingsDialect implements Dialect {
       unused.removeIf(
           settings -> !settings.isClientFile() && (isLibrary() || use.takesFrom(settings)));
 
+      List<UnusedSettings> ofLibraries = ofLibraries(files, use);
+      ofLibraries.stream()
+          .filter(settings -> !unused.contains(settings))
+          .toList()
+          .forEach(unused::add);
       List<ClientFact> consumers = new ArrayList<>();
       for (UnusedSettings settings : unused) {
         ClientFact client = settings.client();
@@ -117,7 +122,29 @@ public final class SettingsDialect implements Dialect {
       if (!isLibrary()) {
         new Pairing(facts, module.modules(), use).pair(consumers);
         new MergedSettings(restatements, settingsOfClients(), unused).assumeIn(facts);
+      } else if (!ofLibraries.isEmpty()) {
+        new Pairing(facts, module.modules(), use).fillIn(consumers);
       }
+    }
+
+    /**
+     * A library that names a transactional file of its own does not leave it all to its callers.
+     */
+    private List<UnusedSettings> ofLibraries(SettingsFiles files, ClientUse use) {
+      if (use.producers().isEmpty()
+          || !use.lacksTransactionalId()
+          || module.facts().scopes().isEmpty()) {
+        return List.of();
+      }
+      return module.configurations().namedSharedFiles().entrySet().stream()
+          .map(file -> files.read(file.getKey().name(), file.getValue()))
+          .filter(
+              all ->
+                  all.stream()
+                      .anyMatch(
+                          settings -> settings.config().mentions(UnusedSettings.TRANSACTIONAL_ID)))
+          .flatMap(List::stream)
+          .toList();
     }
 
     private List<Setting> settingsOfClients() {

@@ -105,7 +105,7 @@ record SettingsMaps(ModuleContext module, Interpreter interpreter) {
                 .matteringContaining(
                     List.of(UnusedSettings.TRANSACTIONAL_ID, "TRANSACTIONAL_ID_CONFIG"))
                 .isEmpty();
-    return transactional && (use.users().isEmpty() || use.onlyOpenUser().isPresent());
+    return transactional && (use.users().isEmpty() || use.openUsers().size() == 1);
   }
 
   private List<ConfigMap> inFields(TypeSymbol type) {

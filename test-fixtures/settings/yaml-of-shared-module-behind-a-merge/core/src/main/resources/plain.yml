@@ -1,0 +1,4 @@
+reader:
+  bootstrap.servers: kafka:9092
+  group.id: scales
+  enable.auto.commit: false
