@@ -177,7 +177,7 @@ final class ProductionSettingsTest {
     project.write("k8s/map.yaml", CONFIG_MAP + expand("  application.yml: |~    KEY: true"));
     project.write(".eoslint.yml", "configuration: [k8s/map.yaml]");
 
-    assertThat(project.run("--show-gaps").toString()).contains("k8s/map.yaml:5", "FILE#KEY");
+    assertThat(project.run("--show-gaps").toString()).contains("k8s/map.yaml:4:3", "FILE#KEY");
   }
 
   @Test

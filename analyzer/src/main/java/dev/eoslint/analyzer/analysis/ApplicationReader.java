@@ -162,7 +162,8 @@ public final class ApplicationReader {
     gaps.addAll(VersionGaps.of(sources, modules, versions));
     gaps.addAll(deployments.gaps());
     gaps.addAll(analyzed.gaps());
-    gaps.addAll(new UntiedConfiguration(workspace, application).gapsIn(reported));
+    gaps.addAll(
+        new UntiedConfiguration(workspace, application).gapsIn(reported, deployments.gaps()));
     units.forEach(unit -> gaps.addAll(unit.gaps()));
     Set<String> parsed =
         units.stream().flatMap(unit -> unit.parsed().stream()).collect(Collectors.toSet());

@@ -1,5 +1,8 @@
 package dev.eoslint.analyzer.analysis;
 
+import dev.eoslint.analyzer.config.ConfigEntry;
+import dev.eoslint.analyzer.config.ConfigFile;
+import dev.eoslint.analyzer.config.EmbeddedFile;
 import dev.eoslint.analyzer.config.microprofile.MicroProfileConfig;
 import dev.eoslint.analyzer.config.spring.SpringEnvironment;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
@@ -19,7 +22,10 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Finds the files and scripts that name one of the three settings, and reach no application. */
+/**
+ * Finds the files and scripts that name one of the three settings, and reach no application. The
+ * reader of Dockerfiles has its own gaps.
+ */
 record UntiedConfiguration(Workspace workspace, KafkaApplication application) {
   private static final Set<FileKind> KINDS =
       Set.of(
@@ -30,8 +36,9 @@ record UntiedConfiguration(Workspace workspace, KafkaApplication application) {
           FileKind.DOTENV,
           FileKind.SHELL);
 
-  List<CoverageGap> gapsIn(List<SourceFile> files) {
+  List<CoverageGap> gapsIn(List<SourceFile> files, List<CoverageGap> known) {
     Set<String> tied = new HashSet<>();
+    known.forEach(gap -> tied.add(gap.site().file()));
     Stream.of(
             application.producers(), application.consumers(), application.streams().applications())
         .<Client>flatMap(List::stream)
@@ -47,7 +54,7 @@ record UntiedConfiguration(Workspace workspace, KafkaApplication application) {
     return files.stream()
         .filter(
             file ->
-                !application.flows().isEmpty()
+                !FileKind.isDockerfile(file.path())
                     && file.matters()
                     && !file.test()
                     && KINDS.contains(file.kind()))
@@ -56,7 +63,7 @@ record UntiedConfiguration(Workspace workspace, KafkaApplication application) {
                 !tied.contains(file.path())
                     && !isPackaged(file)
                     && !Environments.isDevelopment(file.name()))
-        .flatMap(file -> firstMention(workspace.configuration().text(file)).stream())
+        .flatMap(this::mentionsIn)
         .map(
             site ->
                 new CoverageGap(
@@ -65,6 +72,23 @@ record UntiedConfiguration(Workspace workspace, KafkaApplication application) {
                     "The Kafka settings in this file were not checked: no client is seen to get them.",
                     "If production uses them, name the file, or its part as FILE#KEY, under 'configuration' in the settings."))
         .toList();
+  }
+
+  /** In a tree without pipelines, a file is judged by itself, unless it is embedded in another. */
+  private Stream<Site> mentionsIn(SourceFile file) {
+    Optional<Site> first = firstMention(workspace.configuration().text(file));
+    List<Site> embedded =
+        first.flatMap(any -> workspace.configuration().read(file)).stream()
+            .flatMap(ConfigFile::entries)
+            .filter(
+                entry ->
+                    EmbeddedFile.isNamed(entry.key())
+                        && LibraryName.GUARANTEE_KEY.matches(entry.value()))
+            .map(ConfigEntry::keySite)
+            .toList();
+    return embedded.isEmpty() && !application.flows().isEmpty()
+        ? first.stream()
+        : embedded.stream();
   }
 
   private boolean isPackaged(SourceFile file) {

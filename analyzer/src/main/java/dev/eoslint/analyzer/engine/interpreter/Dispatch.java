@@ -246,15 +246,18 @@ record Dispatch(Interpreter interpreter) {
                 || !(isService(type) || interpreter.framework().fills(type)));
     return data
         ? new AbstractValue.Opaque(Optional.of(JavaType.of(type)), receiver.sources())
-        : standInFor(type, at.state());
+        : standInFor(type, at);
   }
 
   /**
    * An object that no container manages was made by other code, which may have used it since. So
    * the constructor that runs here proves nothing about its transaction.
    */
-  private AbstractValue standInFor(TypeSymbol type, State state) {
-    if (interpreter.framework().manages(type)
+  private AbstractValue standInFor(TypeSymbol type, ExecutionContext at) {
+    State state = at.state();
+    // A template method that calls a step of its subclass has had the object all along.
+    if (type.lineage().contains(at.frame().type())
+        || interpreter.framework().manages(type)
         || state.singleton(type.qualifiedName()).isPresent()) {
       return interpreter.symbolicInputs().singleton(type, state);
     }
