@@ -35,7 +35,7 @@ test('a click shows evidence, and findings with their code', () =>
       /What limits the guarantee.*Billing\.java:\d+.*Weakest link: Billing\.on/is,
     );
     assert.match(await details.locator('.finding').first().innerText(), /external-effect-in-transaction/);
-    assert.match(await details.locator('mark').first().innerText(), /rest\.postForObject\("\*+"/);
+    assert.match(await details.locator('mark').first().innerText(), /postForObject\("https:\/\/pay/);
 
     await box(page, 'topic priced-orders').click();
     await details.getByRole('button', { name: 'Pricing.on' }).click();
