@@ -88,19 +88,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <profiles>
-    <profile>
-      <id>sweeps</id>
-      <activation>
-        <property>
-          <name>full</name>
-        </property>
-      </activation>
-      <properties>
-        <!-- The sweeps run long enough for the optimizing compiler to pay off. -->
-        <tests.jvm-options>-XX:+UseParallelGC -XX:ReservedCodeCacheSize=400m</tests.jvm-options>
-      </properties>
-    </profile>
-  </profiles>
 </project>

@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 final class RandomReuseTest {
 
-  private static final int STEPS = Integer.getInteger("reuse.steps", 60);
+  private static final int STEPS =
+      Integer.getInteger("reuse.steps", Boolean.getBoolean("sweeps.all") ? 60 : 20);
 
   private static final List<List<String>> OPTIONS =
       List.of(

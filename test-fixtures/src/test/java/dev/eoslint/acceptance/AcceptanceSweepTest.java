@@ -58,7 +58,9 @@ final class AcceptanceSweepTest {
   @Test
   @Tag("slow")
   void manyFixturesHideNothing() throws Exception {
-    sweep(Long.getLong("acceptance.seed", 2), Integer.getInteger("acceptance.count", 500));
+    sweep(
+        Long.getLong("acceptance.seed", 2),
+        Integer.getInteger("acceptance.count", Boolean.getBoolean("sweeps.all") ? 500 : 150));
   }
 
   private void sweep(long seed, int count) throws Exception {

@@ -135,7 +135,14 @@ final class MutationTest {
     String application = entry.getKey();
     return Stream.concat(
         Stream.of(DynamicTest.dynamicTest("unchanged", () -> assertSilent(application))),
-        entry.getValue().stream().map(mutation -> test(application, mutation)));
+        entry.getValue().stream()
+            .filter(MutationTest::isSampled)
+            .map(mutation -> test(application, mutation)));
+  }
+
+  /** Each one analyzes a whole application, so only {@code -Dsweeps.all} tries them all. */
+  private static boolean isSampled(Mutation mutation) {
+    return Boolean.getBoolean("sweeps.all") || mutation.name().hashCode() % 2 == 0;
   }
 
   private DynamicTest test(String application, Mutation mutation) {
