@@ -10,8 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Environment variables that values files hold and templates copy as a whole ({@code toYaml},
- * {@code range}), which nothing here renders.
+ * Environment variables that values files hold. They may reach a container in a way that is not
+ * rendered, such as an {@code include}.
  */
 final class HelmVariables {
 

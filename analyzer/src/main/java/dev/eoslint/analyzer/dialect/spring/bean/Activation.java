@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Tells whether Spring runs the application's own code: yes, no or unknown. A no needs a Boot
- * application whose registrations are all known, so a library or a sketch counts as running.
+ * Finds the application's own beans that never exist. That needs a Boot application whose
+ * registrations are all known, so a library or a sketch counts as running.
  */
 public final class Activation {
   private static final Set<String> LISTENERS =

@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Beans that exist under a condition: a profile, a property, a missing other bean. */
@@ -22,20 +23,26 @@ public final class ConditionalBeans {
 
   /** Returns whether a condition of Spring decides on whether the code of {@code frame} runs. */
   public static boolean isAround(Frame frame) {
-    return frame.entered().stream().anyMatch(ConditionalBeans::isConditional)
-        || (frame.isStartup() && conditions(frame.type(), new HashSet<>()).findAny().isPresent());
+    return hasConditionAround(frame, any -> true);
   }
 
   /** Returns whether there is such a condition, and the application is not known to meet it. */
   public static boolean isOpenAround(Frame frame, ModuleContext module) {
     BeanConditions decision = BeanConditions.ofOwnCode(module);
+    // Whether another bean exists is not decided here.
+    return hasConditionAround(
+        frame,
+        condition ->
+            condition.annotation().simpleName().endsWith("Bean")
+                || decision.of(condition.annotation(), condition.scope())
+                    != BeanConditions.Match.YES);
+  }
+
+  private static boolean hasConditionAround(Frame frame, Predicate<Condition> counts) {
     return Stream.concat(
                 frame.entered().stream().flatMap(ConditionalBeans::conditions),
                 frame.isStartup() ? conditions(frame.type(), new HashSet<>()) : Stream.empty())
-            .anyMatch(
-                each ->
-                    each.annotation().simpleName().endsWith("Bean")
-                        || decision.of(each.annotation(), each.scope()) != BeanConditions.Match.YES)
+            .anyMatch(counts)
         || frame.entered().stream()
             .anyMatch(
                 method -> method.declaration().hasAnnotation("Bean") && hasRivalHeirs(method));
