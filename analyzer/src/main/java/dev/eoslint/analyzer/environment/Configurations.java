@@ -1,18 +1,13 @@
 package dev.eoslint.analyzer.environment;
 
 import dev.eoslint.analyzer.config.AttachedFile;
-import dev.eoslint.analyzer.config.ClientFileRoles;
 import dev.eoslint.analyzer.config.ConfigDocument;
 import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.ConfigFile;
-import dev.eoslint.analyzer.config.ConfigReaders;
 import dev.eoslint.analyzer.config.ConfigurationFiles;
-import dev.eoslint.analyzer.config.Stages;
 import dev.eoslint.analyzer.config.microprofile.MicroProfileConfig;
 import dev.eoslint.analyzer.config.placeholder.InstanceUniqueNames;
-import dev.eoslint.analyzer.config.placeholder.Placeholders;
 import dev.eoslint.analyzer.config.spring.SpringEnvironment;
-import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.jdk.EnvironmentModel;
 import dev.eoslint.analyzer.engine.jdk.ResourceFiles;
 import dev.eoslint.analyzer.engine.state.ConfigMap;
@@ -32,12 +27,10 @@ import dev.eoslint.analyzer.source.SourceText;
 import dev.eoslint.analyzer.symbols.JavaProject;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -66,8 +59,7 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
   private final Deferred<HoconFiles> hoconFiles = new Deferred<>(this::findHoconFiles);
   private final Deferred<Set<String>> propertyNames = new Deferred<>(this::readPropertyNames);
   private final VariableSearch variables = new VariableSearch(this);
-  private final Set<String> loadedByCode = new HashSet<>();
-  private final Set<CandidateFiles> candidates = new LinkedHashSet<>();
+  private final LoadedProperties loaded;
 
   /**
    * Creates the view of one unit.
@@ -93,6 +85,12 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
     this.deployments = deployments;
     this.activeProfiles = activeProfiles;
     this.claimed = claimed;
+    this.loaded =
+        new LoadedProperties(
+            new NamedProperties(
+                unit, modules, moduleFiles, Set.of(FileKind.PROPERTIES, FileKind.HOCON)),
+            attached(),
+            reader);
   }
 
   /** Returns a view that also has the property sources of these classes. */
@@ -153,8 +151,7 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
   public List<AttachedFile> unloadedAttachments() {
     Set<ConfigFile> seen = new HashSet<>();
     return attached().stream()
-        .filter(
-            file -> seen.add(file.content()) && file.sources().noneMatch(loadedByCode::contains))
+        .filter(file -> seen.add(file.content()) && file.sources().noneMatch(loaded::contains))
         .toList();
   }
 
@@ -257,7 +254,7 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
                     && isRelevant(file)
                     && !file.isInLibrary()
                     && countsWhereItLies(file))
-        .filter(file -> !loadedByCode.contains(file.path()) && !claimed.contains(file.path()))
+        .filter(file -> !loaded.contains(file.path()) && !claimed.contains(file.path()))
         .forEach(file -> reader.read(file).ifPresent(content -> standalone.put(file, content)));
     return standalone;
   }
@@ -278,7 +275,7 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
                 file.matters()
                     && isRelevant(file)
                     && !file.isInLibrary()
-                    && !loadedByCode.contains(file.path())
+                    && !loaded.contains(file.path())
                     && project.mentions(file.name() + '"'))
         .forEach(file -> reader.read(file).ifPresent(content -> named.put(file, content)));
     return named;
@@ -344,59 +341,17 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
 
   /** Returns the paths of the property files that the unit's code loads. */
   public Set<String> loadedByCode() {
-    return Set.copyOf(loadedByCode);
+    return loaded.paths();
   }
 
   @Override
   public Optional<ConfigMap> properties(String name, String fromFile) {
-    Map<String, ConfigFile> contents = filesNamed(name, fromFile);
-    // The files of a producer and of a consumer do not stand in for each other.
-    if (contents.values().stream()
-            .map(file -> file.documents().stream().map(ClientFileRoles::rolesByKeys).toList())
-            .distinct()
-            .count()
-        != 1) {
-      return Optional.empty();
-    }
-    contents
-        .values()
-        .forEach(file -> file.entries().forEach(entry -> loadedByCode.add(entry.site().file())));
-    Map<String, ConfigMap> maps = new TreeMap<>();
-    contents.forEach((path, content) -> maps.put(path, asMap(content)));
-    CandidateFiles files = new CandidateFiles(maps);
-    if (maps.size() > 1) {
-      candidates.add(files);
-    }
-    return Optional.of(files.joined());
-  }
-
-  /** A mounted file takes the place of the repository's file of that name, but of no resource. */
-  private Map<String, ConfigFile> filesNamed(String name, String fromFile) {
-    Map<String, ConfigFile> contents = new TreeMap<>();
-    attached().stream()
-        .filter(file -> !name.startsWith(CLASS_PATH) && file.name().equals(Folders.name(name)))
-        .forEach(file -> contents.put(file.stage().orElse(""), file.content()));
-    if (contents.size() > 1) {
-      contents.remove("");
-    } else if (contents.isEmpty()) {
-      new NamedProperties(unit, modules, moduleFiles, Set.of(FileKind.PROPERTIES, FileKind.HOCON))
-          .meantBy(name, fromFile).stream()
-              .filter(file -> !name.contains("*") || !Stages.isForDevelopment(file.path()))
-              .forEach(
-                  file ->
-                      contents.put(
-                          file.path(),
-                          reader
-                              .read(file)
-                              .orElseGet(
-                                  () -> ConfigReaders.properties().read(reader.text(file)))));
-    }
-    return contents;
+    return loaded.load(name, fromFile);
   }
 
   /** Returns the sets of files among which the unit's code chooses. */
   public List<CandidateFiles> candidateFiles() {
-    return List.copyOf(candidates);
+    return loaded.candidates();
   }
 
   /** Returns the YAML and JSON files that code in {@code fromFile} can mean by {@code name}. */
@@ -413,17 +368,6 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
         .filter(file -> word.matcher(reader.text(file).content()).find())
         .flatMap(file -> reader.read(file).stream())
         .toList();
-  }
-
-  private static ConfigMap asMap(ConfigFile file) {
-    ConfigMap map = ConfigMap.empty();
-    for (ConfigDocument document : file.documents()) {
-      for (ConfigEntry entry : document.entries()) {
-        Value value = Placeholders.parse(entry.value(), entry.valueSite());
-        map = map.with(entry.key(), AbstractValue.of(value), entry.site());
-      }
-    }
-    return file.complete() ? map : map.incomplete();
   }
 
   @Override
