@@ -76,6 +76,7 @@ record GradleRequest(GradleValues values, Supplier<Linter> linter, Surroundings 
       words.add("--config=" + file);
     }
     values.all("excludes").forEach(pattern -> words.add("--exclude=" + pattern));
+    values.all("configuration").forEach(entry -> words.add("--configuration=" + entry));
     words.addAll(values.all("folders"));
     return Arguments.read(OPTIONS, words);
   }

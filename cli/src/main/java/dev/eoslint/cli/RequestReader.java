@@ -1,5 +1,6 @@
 package dev.eoslint.cli;
 
+import dev.eoslint.analyzer.lint.ConfigurationOption;
 import dev.eoslint.analyzer.lint.LibrarySettings;
 import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintSettings;
@@ -47,7 +48,11 @@ final class RequestReader {
             ? folders.fromRoot(SettingsFile.read(file.get(), catalogue), file.get())
             : LintSettings.defaults();
     LintSettings settings =
-        options.over(inFile, catalogue).withExcludes(folders.inService(options.excludes()));
+        options
+            .withConfiguration(
+                options.over(inFile, catalogue),
+                new ConfigurationOption(folders, surroundings.workingFolder()))
+            .withExcludes(folders.inService(options.excludes()));
     LibrarySettings libraries =
         new ClassPathOption(arguments, surroundings)
             .over(

@@ -1,6 +1,7 @@
 package dev.eoslint.cli;
 
 import dev.eoslint.analyzer.kafka.KafkaVersion;
+import dev.eoslint.analyzer.lint.ConfigurationOption;
 import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.RuleCatalogue;
@@ -23,6 +24,11 @@ final class SettingsOptions {
   private static final Option CONFIG =
       Usage.option("config", "FILE", "The settings file, instead of the one in the root.");
 
+  private static final Option CONFIGURATION =
+      Usage.option(
+          "configuration",
+          "FILE",
+          "Settings that the applications get in production, also from outside the project. FOLDER=FILE is for those in one folder, and FILE#KEY is a part of the file. Repeatable.");
   private static final Option FAIL_ON =
       Usage.option(
           "fail-on",
@@ -80,6 +86,7 @@ final class SettingsOptions {
   private static final List<Option> ALL =
       List.of(
           CONFIG,
+          CONFIGURATION,
           EXCLUDE,
           FAIL_ON,
           FAIL_ON_GAPS,
@@ -114,6 +121,16 @@ final class SettingsOptions {
 
   List<String> excludes() {
     return arguments.values(EXCLUDE);
+  }
+
+  /** Returns {@code settings} with the production settings that the user names. */
+  LintSettings withConfiguration(LintSettings settings, ConfigurationOption reader)
+      throws UsageException {
+    try {
+      return reader.over(settings, arguments.values(CONFIGURATION));
+    } catch (IllegalArgumentException unusable) {
+      throw new UsageException(String.valueOf(unusable.getMessage()));
+    }
   }
 
   /** Returns the settings file that the user names. */

@@ -8,6 +8,7 @@ final class ExtensionLines {
 
   static void add(EoslintExtension extension, Lines lines) {
     lines.addIfSet("config", extension.getConfig().getAsFile());
+    lines.addAll("configuration", extension.getConfiguration().getOrElse(List.of()));
     lines.addAll("excludes", extension.getExcludes().getOrElse(List.of()));
     lines.addAll("select", extension.getSelect().getOrElse(List.of()));
     lines.addAll("ignore", extension.getIgnore().getOrElse(List.of()));

@@ -63,6 +63,15 @@ public abstract class AnalysisMojo extends AbstractMojo {
   private @Nullable String config;
 
   /**
+   * The settings that applications get in production, each as <code>[FOLDER=]FILE[#KEY]</code>,
+   * over those that the settings file names. A file may lie outside the project.
+   *
+   * @since 0.1.0
+   */
+  @Parameter(property = "eoslint.configuration")
+  private List<String> configuration = new ArrayList<>();
+
+  /**
    * The version of the Kafka clients that the application runs with, such as <code>3.9</code>; what
    * the settings file says, else the one in the build, else the newest that eoslint knows.
    *
@@ -107,7 +116,9 @@ public abstract class AnalysisMojo extends AbstractMojo {
         Optional.ofNullable(readLibraries),
         Optional.ofNullable(strict),
         new RuleSelection(select, ignore),
-        comparison);
+        comparison,
+        Optional.empty(),
+        configuration);
   }
 
   private Optional<KafkaVersion> version() throws MojoExecutionException {

@@ -23,6 +23,7 @@ import java.util.Optional;
  * @param rules the rules to run
  * @param comparison what makes a finding known
  * @param minimumSeverity findings of less severity are not looked for
+ * @param configuration the production settings as the user writes them
  */
 record AnalysisOptions(
     Optional<String> config,
@@ -34,14 +35,16 @@ record AnalysisOptions(
     Optional<Boolean> strict,
     RuleSelection rules,
     Comparison comparison,
-    Optional<Severity> minimumSeverity) {
+    Optional<Severity> minimumSeverity,
+    List<String> configuration) {
 
-  /** Copies the excludes. */
+  /** Copies the lists. */
   AnalysisOptions {
     excludes = List.copyOf(excludes);
+    configuration = List.copyOf(configuration);
   }
 
-  /** Creates the options of a goal that has no minimum of severity. */
+  /** Creates the options of a goal that has no minimum of severity and no production settings. */
   AnalysisOptions(
       Optional<String> config,
       List<String> excludes,
@@ -62,7 +65,8 @@ record AnalysisOptions(
         strict,
         rules,
         comparison,
-        Optional.empty());
+        Optional.empty(),
+        List.of());
   }
 
   AnalysisOptions withMinimumSeverity(Optional<Severity> severity) {
@@ -76,7 +80,8 @@ record AnalysisOptions(
         strict,
         rules,
         comparison,
-        severity);
+        severity,
+        configuration);
   }
 
   /** Returns {@code settings} with these options put over them. */
@@ -105,7 +110,7 @@ record AnalysisOptions(
   public String toString() {
     return ("config %s, excludes %s, includeTests %s, minimumConfidence %s, kafkaVersion %s,"
             + " readLibraries %s, strict %s, select %s, ignore %s, noBaseline %s, changedSince %s,"
-            + " minimumSeverity %s")
+            + " minimumSeverity %s, configuration %s")
         .formatted(
             config.orElse("unset"),
             excludes,
@@ -118,6 +123,7 @@ record AnalysisOptions(
             rules.ignore(),
             !comparison.baseline(),
             comparison.changedSince().orElse("unset"),
-            minimumSeverity.map(Severity::word).orElse("unset"));
+            minimumSeverity.map(Severity::word).orElse("unset"),
+            configuration);
   }
 }

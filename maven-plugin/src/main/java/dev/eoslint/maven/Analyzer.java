@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.check.CheckException;
 import dev.eoslint.analyzer.check.Checker;
 import dev.eoslint.analyzer.fixer.FixOutcome;
 import dev.eoslint.analyzer.fixer.Fixer;
+import dev.eoslint.analyzer.lint.ConfigurationOption;
 import dev.eoslint.analyzer.lint.LibrarySettings;
 import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintResult;
@@ -162,11 +163,22 @@ final class Analyzer {
 
   private LintRequest request(AnalysisOptions options) throws MojoExecutionException {
     ProjectFolders folders = folders();
-    LintSettings settings = settings(options);
+    LintSettings settings = withConfiguration(settings(options), options, folders);
     return folders.request(
         List.of(folders.service()),
         settings,
         settings.libraries().read() ? libraries.addedTo(reactor.resolved()) : reactor.resolved());
+  }
+
+  private LintSettings withConfiguration(
+      LintSettings settings, AnalysisOptions options, ProjectFolders folders)
+      throws MojoExecutionException {
+    try {
+      return new ConfigurationOption(folders, startFolder).over(settings, options.configuration());
+    } catch (IllegalArgumentException unusable) {
+      throw new MojoExecutionException(
+          Printable.lines(String.valueOf(unusable.getMessage())), unusable);
+    }
   }
 
   /** Returns the settings file with the options put over it. No jar is fetched. */

@@ -191,6 +191,34 @@ final class AnalyzerTest {
   }
 
   @Test
+  void moduleFailsForItsProductionSettingsOutsideTheProject() throws Exception {
+    write(
+        "pricing/src/main/java/Writer.java",
+        WRITER.replace("\"prices\"", "System.getenv(\"TX_ID\")"));
+    AnalysisOptions options =
+        new AnalysisOptions(
+            Optional.empty(),
+            List.of(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            RuleSelection.NONE,
+            Comparison.BASELINE,
+            Optional.empty(),
+            List.of("../prod.env"));
+    assertThatExceptionOfType(MojoExecutionException.class)
+        .isThrownBy(() -> analyzer("pricing").analyze(options))
+        .withMessageContaining("no file '../prod.env'");
+
+    write("../prod.env", "TX_ID=prices");
+    assertThat(rulesFound(analyze("pricing", Optional.empty()))).isEmpty();
+    assertThat(rulesFound(analyzer("pricing").analyze(options)))
+        .containsExactly("hardcoded-transactional-id");
+  }
+
+  @Test
   void selectsAndIgnoresRules() throws Exception {
     List<String> rule = List.of("hardcoded-transactional-id");
 

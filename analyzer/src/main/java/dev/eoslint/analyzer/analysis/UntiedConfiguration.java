@@ -6,7 +6,6 @@ import dev.eoslint.analyzer.config.EmbeddedFile;
 import dev.eoslint.analyzer.config.microprofile.MicroProfileConfig;
 import dev.eoslint.analyzer.config.spring.SpringEnvironment;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
-import dev.eoslint.analyzer.model.Client;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Environments;
 import dev.eoslint.analyzer.model.IgnoredSetting;
@@ -39,17 +38,20 @@ record UntiedConfiguration(Workspace workspace, KafkaApplication application) {
   List<CoverageGap> gapsIn(List<SourceFile> files, List<CoverageGap> known) {
     Set<String> tied = new HashSet<>();
     known.forEach(gap -> tied.add(gap.site().file()));
-    Stream.of(
-            application.producers(), application.consumers(), application.streams().applications())
-        .<Client>flatMap(List::stream)
+    application.clients().stream()
         .flatMap(client -> client.configs().stream())
         .flatMap(
             config ->
                 Stream.concat(
                     config.settings().stream(),
                     config.ignored().stream().map(IgnoredSetting::setting)))
+        .filter(setting -> LibraryName.GUARANTEE_KEY.matches(setting.key()))
         .flatMap(
             setting -> Stream.concat(Stream.of(setting.site()), setting.value().origins().stream()))
+        .forEach(site -> tied.add(site.file()));
+    application.producers().stream()
+        .flatMap(producer -> producer.identities().stream())
+        .flatMap(id -> id.value().origins().stream())
         .forEach(site -> tied.add(site.file()));
     return files.stream()
         .filter(

@@ -42,6 +42,10 @@ public final class BaselineFile {
 
   private static final int VERSION = 1;
   private static final String UP = "../";
+
+  /** Marks the path from the root to a file that the invocation has attached. */
+  private static final String OUTSIDE = "outside:";
+
   private static final String VERSION_FIELD = "eoslintBaseline";
   private static final String HEADER = "{\"" + VERSION_FIELD + "\": " + VERSION + "}";
   private static final List<String> FIELDS = List.of("file", "rule", "symbol", "checksum");
@@ -131,6 +135,9 @@ public final class BaselineFile {
 
   /** A service's baseline also accepts its findings in a library or manifest beside it. */
   private String fromFolder(String file) {
+    if (Folders.isOutside(file)) {
+      return OUTSIDE + file;
+    }
     StringBuilder up = new StringBuilder();
     String common = folder;
     while (!common.isEmpty() && !file.startsWith(common + "/")) {
@@ -272,6 +279,9 @@ public final class BaselineFile {
         new FindingKey(values.get(0), values.get(1), values.get(2), values.get(3), extent);
     String base = folder;
     String file = key.file();
+    if (file.startsWith(OUTSIDE) && Folders.isOutside(file.substring(OUTSIDE.length()))) {
+      return key.withFile(file.substring(OUTSIDE.length()));
+    }
     while (!base.isEmpty() && file.startsWith(UP)) {
       base = Folders.parent(base);
       file = file.substring(UP.length());

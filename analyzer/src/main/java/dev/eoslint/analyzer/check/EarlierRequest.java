@@ -42,7 +42,14 @@ record EarlierRequest(LintRequest request, LintResult current, Path copy, List<S
 
   LintRequest create(Map<String, String> renames, Set<String> added, RuleCatalogue catalogue) {
     LintSettings settings = settings(catalogue);
-    RuntimeFacts facts = settings.runtime().withPeers(peers(settings.runtime(), added));
+    RuntimeFacts facts =
+        settings
+            .runtime()
+            .withPeers(peers(settings.runtime(), added))
+            .withConfiguration(
+                Stream.concat(
+                        settings.runtime().configuration().stream(), invokedConfiguration(added))
+                    .toList());
     List<ResolvedModule> modules = modules();
     return new LintRequest(
             copy,
@@ -72,7 +79,15 @@ record EarlierRequest(LintRequest request, LintResult current, Path copy, List<S
    * entry under {@code guarantees} is like a new comment.
    */
   private LintSettings settings(RuleCatalogue catalogue) {
-    LintSettings settings = request.settings();
+    RuntimeFacts facts = request.settings().runtime();
+    LintSettings settings =
+        request
+            .settings()
+            .withRuntime(
+                facts.withConfiguration(
+                    facts.configuration().stream()
+                        .filter(each -> each.location().isEmpty())
+                        .toList()));
     try {
       LintSettings inRoot = request.folders().settings(catalogue);
       if (!inRoot.runtime().equals(settings.runtime())
@@ -85,6 +100,22 @@ record EarlierRequest(LintRequest request, LintResult current, Path copy, List<S
       // Failing would block the very change that repairs the file.
       return settings;
     }
+  }
+
+  /** A file that is not committed, such as one of another repository, is the same on both sides. */
+  private Stream<RuntimeFacts.Configuration> invokedConfiguration(Set<String> added) {
+    return request.settings().runtime().configuration().stream()
+        .filter(each -> each.location().isPresent() && !added.contains(each.file()))
+        .map(
+            each ->
+                files.contains(each.file())
+                    ? new RuntimeFacts.Configuration(
+                        each.folder(),
+                        each.file(),
+                        each.key(),
+                        each.site(),
+                        Optional.of(FileNames.toString(FileNames.resolve(copy, each.file()))))
+                    : each);
   }
 
   /**

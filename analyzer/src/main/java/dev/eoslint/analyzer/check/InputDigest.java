@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.check;
 
 import dev.eoslint.analyzer.library.LibraryCache;
 import dev.eoslint.analyzer.library.SourcesJars;
+import dev.eoslint.analyzer.lint.ConfigurationOption;
 import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.peer.PeerFiles;
 import dev.eoslint.analyzer.project.EnclosingProject;
@@ -75,7 +76,8 @@ public final class InputDigest {
             folders,
             request.settings().excludes(),
             TriggerWords.of(List.of(), List.of()),
-            request.settings().includeTests());
+            request.settings().includeTests(),
+            ConfigurationOption.filesOf(request));
     return Project.read(scope, request.modules()).sources();
   }
 

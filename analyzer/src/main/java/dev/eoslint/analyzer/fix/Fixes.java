@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.rule.FixIntent;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.source.DeepStack;
 import dev.eoslint.analyzer.source.Deferred;
+import dev.eoslint.analyzer.source.Folders;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.SourceTree;
 import java.util.ArrayList;
@@ -116,7 +117,11 @@ public final class Fixes {
   /** The analysis is complete without a fix, so a fault is only a note. */
   private Optional<Fix> write(Place place, List<FixIntent> wanted) {
     try {
-      return writer.apply(wanted);
+      // A file of another repository is only read.
+      return writer
+          .apply(wanted)
+          .filter(
+              fix -> fix.edits().stream().noneMatch(edit -> Folders.isOutside(edit.site().file())));
     } catch (RuntimeException | StackOverflowError fault) {
       String consequence = "The fix for %s could not be built".formatted(place.rule());
       String message = Notice.ofFault(place.site(), consequence, fault).message();

@@ -2,12 +2,10 @@ package dev.eoslint.analyzer.lint;
 
 import dev.eoslint.analyzer.model.Client;
 import dev.eoslint.analyzer.model.Flow;
-import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.RelatedSite;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
@@ -19,14 +17,6 @@ import java.util.stream.Stream;
 final class FlowPlaces {
 
   private FlowPlaces() {}
-
-  /** Returns the producers, consumers and Streams applications. */
-  static List<Client> clientsOf(KafkaApplication application) {
-    List<Client> clients = new ArrayList<>(application.producers());
-    clients.addAll(application.consumers());
-    clients.addAll(application.streams().applications());
-    return clients;
-  }
 
   /** Returns whether {@code place} is an effect or a send of a flow, or sets up its producer. */
   static boolean isWorkOf(Site place, Flow flow) {

@@ -98,7 +98,7 @@ final class HarmedModules {
             .filter(any -> !site.isInCode())
             .filter(
                 unit ->
-                    FlowPlaces.clientsOf(unit.getValue()).stream()
+                    unit.getValue().clients().stream()
                         .anyMatch(
                             client ->
                                 project.includes(client.module())
@@ -145,7 +145,7 @@ final class HarmedModules {
   }
 
   private static boolean uses(KafkaApplication model, Site site) {
-    return FlowPlaces.clientsOf(model).stream().anyMatch(client -> FlowPlaces.setsUp(site, client))
+    return model.clients().stream().anyMatch(client -> FlowPlaces.setsUp(site, client))
         || model.flows().stream().anyMatch(flow -> isPartOf(site, flow));
   }
 

@@ -108,7 +108,8 @@ final class LintRun {
         selection.toRead(),
         settings.withExcludes(peerFiles.inRoot()).excludes(),
         reading.triggerWords(),
-        settings.includeTests());
+        settings.includeTests(),
+        ConfigurationOption.filesOf(request));
   }
 
   /** Returns the result, with those findings below the minimum severity that it has met. */
@@ -398,7 +399,7 @@ final class LintRun {
   private static Map<String, String> versionsOf(KafkaApplication application) {
     KafkaVersions versions = application.versions();
     Map<String, String> byFolder = new HashMap<>();
-    for (Client client : FlowPlaces.clientsOf(application)) {
+    for (Client client : application.clients()) {
       byFolder.putIfAbsent(
           client.module().root(),
           versions

@@ -112,8 +112,7 @@ record NewerReleases(List<NewerRelease> releases, KafkaApplication application) 
   }
 
   private Stream<Client> clientsAt(Site place) {
-    return FlowPlaces.clientsOf(application).stream()
-        .filter(client -> FlowPlaces.setsUp(place, client));
+    return application.clients().stream().filter(client -> FlowPlaces.setsUp(place, client));
   }
 
   /** Returns whether it is one of the four mistakes, and no default of the framework causes it. */
@@ -121,7 +120,7 @@ record NewerReleases(List<NewerRelease> releases, KafkaApplication application) 
     String key = HEADLINE_KEYS.get(rule.name());
     return key == null
         ? HEADLINE_CALLS.contains(rule.name())
-        : FlowPlaces.clientsOf(application).stream()
+        : application.clients().stream()
             .flatMap(client -> placesSetting(key, client))
             .anyMatch(place -> place.contains(problem.site()));
   }

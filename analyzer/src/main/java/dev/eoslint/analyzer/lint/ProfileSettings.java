@@ -20,7 +20,8 @@ final class ProfileSettings {
   private final Map<Site, Choice> choices = new HashMap<>();
 
   ProfileSettings(KafkaApplication application) {
-    FlowPlaces.clientsOf(application)
+    application
+        .clients()
         .forEach(client -> client.configs().forEach(config -> add(client, config)));
   }
 

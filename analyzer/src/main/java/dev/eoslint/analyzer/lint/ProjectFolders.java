@@ -109,7 +109,8 @@ public record ProjectFolders(Path root, Path service) {
                                 Folders.resolve(folder, each.folder()).orElse(folder),
                                 Folders.resolve(folder, each.file()).orElse(each.file()),
                                 each.key(),
-                                each.site()))
+                                each.site(),
+                                each.location()))
                     .toList()))
         .withOverrides(
             settings.overrides().stream()

@@ -59,7 +59,7 @@ final class SecretSearch {
 
   private static Stream<Value> quotable(KafkaApplication application) {
     Stream<Setting> ofClients =
-        FlowPlaces.clientsOf(application).stream()
+        application.clients().stream()
             .flatMap(client -> client.configs().stream())
             .flatMap(
                 config ->

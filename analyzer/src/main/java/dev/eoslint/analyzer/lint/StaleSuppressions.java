@@ -45,7 +45,7 @@ record StaleSuppressions(KafkaApplication application, SourceTree sources) {
 
   private boolean buildsItsIds(String file) {
     List<Setting> ids =
-        FlowPlaces.clientsOf(application).stream()
+        application.clients().stream()
             .flatMap(client -> client.configs().stream())
             .flatMap(config -> config.lastSetting("transactional.id").stream())
             .filter(it -> it.site().file().equals(file))

@@ -292,4 +292,12 @@ public record KafkaApplication(
         .filter(setting -> !foreign.contains(setting.site().file()))
         .toList();
   }
+
+  /** Returns the producers, consumers and Streams applications. */
+  @Internal
+  public List<Client> clients() {
+    return Stream.of(producers, consumers, streams.applications())
+        .<Client>flatMap(List::stream)
+        .toList();
+  }
 }

@@ -1,8 +1,8 @@
 package dev.eoslint.analyzer.model;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /**
  * What the user states about production because the sources cannot show it.
@@ -54,15 +54,10 @@ public record RuntimeFacts(
     return new RuntimeFacts(instances, activeProfiles, transactionalTopics, others, configuration);
   }
 
-  /** Returns the same facts with more configuration files over their own. */
+  /** Returns the same facts with other configuration files. */
   @Internal
-  public RuntimeFacts plus(List<Configuration> more) {
-    return new RuntimeFacts(
-        instances,
-        activeProfiles,
-        transactionalTopics,
-        peers,
-        Stream.concat(configuration.stream(), more.stream()).toList());
+  public RuntimeFacts withConfiguration(List<Configuration> others) {
+    return new RuntimeFacts(instances, activeProfiles, transactionalTopics, peers, others);
   }
 
   /** Returns the same facts with each site mapped. */
@@ -84,7 +79,11 @@ public record RuntimeFacts(
             .map(
                 each ->
                     new Configuration(
-                        each.folder(), each.file(), each.key(), mapping.apply(each.site())))
+                        each.folder(),
+                        each.file(),
+                        each.key(),
+                        mapping.apply(each.site()),
+                        each.location()))
             .toList());
   }
 
@@ -116,15 +115,21 @@ public record RuntimeFacts(
    *
    * @param file its path from the root
    * @param key the part of it that they get; empty for all of it
-   * @param site where the settings say so
+   * @param site where the settings say so, or else the start of the file
+   * @param location its absolute path if the invocation names it. It may then lie outside the root
    */
   @Internal
-  public record Configuration(String folder, String file, String key, Site site) {
+  public record Configuration(
+      String folder, String file, String key, Site site, Optional<String> location) {
     /** Returns the entry that is written as {@code FILE} or {@code FILE#KEY}. */
     public static Configuration of(String folder, String written, Site site) {
       String[] parts = written.split("#", 2);
       return new Configuration(
-          folder, parts[0].replace('\\', '/'), parts.length == 2 ? parts[1] : "", site);
+          folder,
+          parts[0].replace('\\', '/'),
+          parts.length == 2 ? parts[1] : "",
+          site,
+          Optional.empty());
     }
 
     /** Returns whether the module lies in or below the folder. */

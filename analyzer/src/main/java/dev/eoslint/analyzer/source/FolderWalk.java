@@ -1,6 +1,9 @@
 package dev.eoslint.analyzer.source;
 
 import dev.eoslint.analyzer.source.FolderListings.Listing;
+import dev.eoslint.analyzer.source.ignore.TreePath;
+import dev.eoslint.analyzer.source.path.Disk;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -15,11 +18,30 @@ final class FolderWalk {
   private final Notices notices = new Notices();
   private final FolderListings listings;
   private final boolean includeTests;
+  private final List<FoundFile> attached;
 
   /** Creates a walk that also finds the files in {@code unsaved}, which need not exist. */
   FolderWalk(SourceRequest request, Set<Path> unsaved) {
     this.listings = new FolderListings(request, unsaved, notices);
     this.includeTests = request.includeTests();
+    this.attached =
+        request.attached().entrySet().stream()
+            .flatMap(file -> attached(file.getKey(), file.getValue()).stream())
+            .toList();
+  }
+
+  /** An attached file that is not found is reported where it is used. */
+  private static Optional<FoundFile> attached(String path, Path location) {
+    try {
+      FoundFile.Content content = new FoundFile.OnDisk(Disk.readAttributes(location));
+      return FileContents.kindOfNamed(location)
+          .map(
+              kind ->
+                  new FoundFile(
+                      TreePath.of(path), location, kind, Scope.OTHER, content, Optional.empty()));
+    } catch (IOException unreadable) {
+      return Optional.empty();
+    }
   }
 
   /** Returns what could not be listed so far. */
@@ -49,6 +71,7 @@ final class FolderWalk {
       level = next;
     }
     removeAliases(files);
+    attached.forEach(file -> files.putIfAbsent(file.path().toString(), file));
     return files;
   }
 

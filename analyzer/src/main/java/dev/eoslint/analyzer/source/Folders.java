@@ -71,4 +71,11 @@ public final class Folders {
     }
     return Optional.of(String.join("/", names));
   }
+
+  /**
+   * Returns whether a path leaves the root, as that of a file which the invocation attaches can.
+   */
+  public static boolean isOutside(String path) {
+    return path.startsWith("../") || path.startsWith("/") || path.startsWith(":/", 1);
+  }
 }

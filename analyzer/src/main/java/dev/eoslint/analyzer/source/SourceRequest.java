@@ -2,11 +2,13 @@ package dev.eoslint.analyzer.source;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
 /**
  * What to read.
  *
- * @param root absolute folder that all paths are relative to; nothing outside of it is read
+ * @param root absolute folder that all paths are relative to; nothing outside of it is read but
+ *     {@code attached}
  * @param inputs absolute folders or single files inside {@code root}. What lies in a folder is
  *     judged as test, build output or source by its path inside that folder, so that a sample
  *     project below {@code src/test} can be read as a project of its own; a single file is read
@@ -17,13 +19,24 @@ import java.util.List;
  *     excludes all that lies in it. They hold for single files too
  * @param triggerWords the words that make a file matter
  * @param includeTests whether tests are in the scope of the run
+ * @param attached configuration files that are read wherever they lie, by their paths from the root
  */
 public record SourceRequest(
     Path root,
     List<Path> inputs,
     List<String> excludes,
     TriggerWords triggerWords,
-    boolean includeTests) {
+    boolean includeTests,
+    Map<String, Path> attached) {
+  /** Creates a request without attached files. */
+  public SourceRequest(
+      Path root,
+      List<Path> inputs,
+      List<String> excludes,
+      TriggerWords triggerWords,
+      boolean includeTests) {
+    this(root, inputs, excludes, triggerWords, includeTests, Map.of());
+  }
 
   /**
    * Normalises the paths and copies the lists.
@@ -34,6 +47,7 @@ public record SourceRequest(
     root = absolute(root);
     inputs = inputs.stream().map(SourceRequest::absolute).distinct().toList();
     excludes = List.copyOf(excludes);
+    attached = Map.copyOf(attached);
     for (Path input : inputs) {
       if (!input.startsWith(root)) {
         throw new IllegalArgumentException("'%s' lies outside of '%s'.".formatted(input, root));

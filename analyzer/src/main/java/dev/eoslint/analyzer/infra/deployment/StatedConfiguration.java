@@ -86,8 +86,11 @@ public final class StatedConfiguration {
   }
 
   private Optional<ConfigFile> read(RuntimeFacts.Configuration stated) {
-    Optional<ConfigFile> whole =
-        Folders.resolve("", stated.file()).flatMap(files::file).flatMap(files::read);
+    Optional<String> path =
+        stated.location().isPresent()
+            ? Optional.of(stated.file())
+            : Folders.resolve("", stated.file());
+    Optional<ConfigFile> whole = path.flatMap(files::file).flatMap(files::read);
     Optional<ConfigFile> part =
         whole.map(file -> stated.key().isEmpty() ? file : partOf(file, stated.key()));
     Optional<Notice> damage =
@@ -95,8 +98,9 @@ public final class StatedConfiguration {
             .flatMap(file -> file.notices().stream())
             .filter(notice -> notice.level() == Notice.Level.INCOMPLETE)
             .findFirst();
-    if (Folders.resolve("", stated.file()).isEmpty()) {
-      refuse(stated, "it is outside the project, so copy it in first");
+    if (path.isEmpty()) {
+      refuse(
+          stated, "it is outside the project, so only the command line or the build may name it");
     } else if (part.isEmpty()) {
       refuse(stated, "it is missing or excluded, or is no YAML, JSON, properties or .env file");
     } else if (damage.isPresent()) {
