@@ -5,9 +5,12 @@ import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSession;
 import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.Linter;
+import dev.eoslint.analyzer.lint.RuleSelection;
+import dev.eoslint.analyzer.model.AssumedSettings;
 import dev.eoslint.analyzer.model.Client;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Consumer;
+import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.Setting;
@@ -23,6 +26,7 @@ import dev.eoslint.analyzer.rule.RuleDescription;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.RuleSet;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceText;
 import dev.eoslint.rules.BuiltInRules;
@@ -65,7 +69,11 @@ final class SettingsSweep {
 
   enum Outcome {
     DECIDED,
-    /** It is a variable or property that the repository does not set. */
+    /** The way is lost, and the consumer is assumed to get what its application defines. */
+    ASSUMED,
+    /**
+     * It is a variable or property that the repository does not set, or a Connect worker has it.
+     */
     OUTSIDE,
     LOST,
     FOLLOWED,
@@ -85,36 +93,39 @@ final class SettingsSweep {
   @Needs
   private static final class Probe implements Rule {
     private List<Client> clients = List.of();
+    private List<AssumedSettings> assumed = List.of();
 
     @Override
     public List<Problem> judge(KafkaApplication application) {
+      assumed = application.consuming().assumedSettings();
+      // A file that stands in for a consumer is no second client.
       clients =
-          Stream.of(
-                  application.consumers(),
-                  application.producers(),
-                  application.streams().applications())
-              .<Client>flatMap(List::stream)
+          application.clients().stream()
+              .filter(
+                  client -> assumed.stream().map(AssumedSettings::source).noneMatch(client::equals))
               .toList();
       return List.of();
     }
   }
 
   private final Probe probe = new Probe();
+  private final Linter linter;
   private final LintSession session;
   private final LintRequest request;
   private final LintResult result;
   private final List<Client> clients;
+  private final List<AssumedSettings> assumed;
 
   SettingsSweep(Path project) {
     RuleSet rules = BuiltInRules.ruleSet();
     RuleDescription own = RuleDescription.of(Probe.class, "/");
-    session =
+    linter =
         new Linter(
-                new RuleSet(
-                    with(rules.rules(), probe),
-                    with(rules.descriptions(), own),
-                    Set.copyOf(with(rules.onByDefault(), own.name()))))
-            .openSession();
+            new RuleSet(
+                with(rules.rules(), probe),
+                with(rules.descriptions(), own),
+                Set.copyOf(with(rules.onByDefault(), own.name()))));
+    session = linter.openSession();
     request =
         new LintRequest(
             project,
@@ -122,6 +133,7 @@ final class SettingsSweep {
             LintSettings.defaults().withMinimumSeverity(Severity.WARNING));
     result = session.lint(request, Thread.currentThread()::isInterrupted);
     clients = probe.clients;
+    assumed = probe.assumed;
   }
 
   private static <T> List<T> with(Collection<T> all, T more) {
@@ -140,12 +152,27 @@ final class SettingsSweep {
         for (String key : keysOf(client)) {
           worst.merge(
               client.creation(),
-              rowOf(client.creation(), config, key),
+              classified(rowOf(client.creation(), config, key), client, key),
               BinaryOperator.maxBy(Comparator.comparing(Row::outcome)));
         }
       }
     }
     return List.copyOf(worst.values());
+  }
+
+  private Row classified(Row row, Client client, String key) {
+    if (row.outcome() == Outcome.DECIDED) {
+      return row;
+    }
+    boolean isAssumed =
+        assumed.stream()
+            .anyMatch(
+                each ->
+                    each.reader().equals(client.creation())
+                        && each.searched().map(key::equals).orElse(true));
+    Outcome unassumed =
+        client.framework() == Framework.KAFKA_CONNECT ? Outcome.OUTSIDE : row.outcome();
+    return new Row(isAssumed ? Outcome.ASSUMED : unassumed, row.subject(), row.cause());
   }
 
   private static List<String> keysOf(Client client) {
@@ -185,12 +212,17 @@ final class SettingsSweep {
     for (SourceFile file : result.sources().files()) {
       SourceText text = result.sources().text(file);
       Matcher definitions = DEFINITION.matcher(text.content());
-      if (file.matters() && definitions.find()) {
+      if (file.matters() && file.kind() != FileKind.OTHER_JVM_SOURCE && definitions.find()) {
         buffers.put(file.location(), definitions.replaceAll(found -> flip(found, text, flipped)));
       }
     }
     if (!buffers.isEmpty()) {
-      session.lint(request.withBuffers(buffers), Thread.currentThread()::isInterrupted);
+      LintSettings probing =
+          new RuleSelection(List.of("settings-probe"), List.of())
+              .over(request.settings(), linter.catalogue());
+      session.lint(
+          request.withBuffers(buffers).withSettings(probing),
+          Thread.currentThread()::isInterrupted);
     }
     List<Row> rows = new ArrayList<>();
     flipped.forEach(
@@ -220,7 +252,8 @@ final class SettingsSweep {
   }
 
   private boolean isFollowed(Site definition, String value) {
-    return probe.clients.stream()
+    return Stream.<Client>concat(
+            probe.clients.stream(), probe.assumed.stream().map(AssumedSettings::source))
         .flatMap(client -> client.configs().stream())
         .flatMap(config -> config.settings().stream())
         .filter(

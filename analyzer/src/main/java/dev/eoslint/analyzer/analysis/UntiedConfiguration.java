@@ -6,6 +6,8 @@ import dev.eoslint.analyzer.config.EmbeddedFile;
 import dev.eoslint.analyzer.config.microprofile.MicroProfileConfig;
 import dev.eoslint.analyzer.config.spring.SpringEnvironment;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
+import dev.eoslint.analyzer.model.AssumedSettings;
+import dev.eoslint.analyzer.model.Client;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Environments;
 import dev.eoslint.analyzer.model.IgnoredSetting;
@@ -38,7 +40,9 @@ record UntiedConfiguration(Workspace workspace, KafkaApplication application) {
   List<CoverageGap> gapsIn(List<SourceFile> files, List<CoverageGap> known) {
     Set<String> tied = new HashSet<>();
     known.forEach(gap -> tied.add(gap.site().file()));
-    application.clients().stream()
+    Stream.<Client>concat(
+            application.clients().stream(),
+            application.consuming().assumedSettings().stream().map(AssumedSettings::source))
         .flatMap(client -> client.configs().stream())
         .flatMap(
             config ->

@@ -354,6 +354,11 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
     return loaded.candidates();
   }
 
+  /** Says that code binds one of these files. */
+  public void addCandidates(CandidateFiles files) {
+    loaded.add(files);
+  }
+
   /** Returns the YAML and JSON files that code in {@code fromFile} can mean by {@code name}. */
   public List<ConfigFile> structuredFiles(String name, String fromFile) {
     return new NamedProperties(unit, modules, moduleFiles, STRUCTURED)

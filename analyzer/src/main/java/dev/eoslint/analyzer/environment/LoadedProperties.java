@@ -48,6 +48,11 @@ final class LoadedProperties {
     return List.copyOf(candidates);
   }
 
+  void add(CandidateFiles files) {
+    candidates.add(files);
+    paths.addAll(files.byPath().keySet());
+  }
+
   Optional<ConfigMap> load(String name, String fromFile) {
     Map<String, ConfigFile> contents = filesNamed(name, fromFile);
     // The files of a producer and of a consumer do not stand in for each other.

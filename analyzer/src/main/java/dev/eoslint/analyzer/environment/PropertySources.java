@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.environment;
 import dev.eoslint.analyzer.config.ConfigDocument;
 import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.ConfigFile;
+import dev.eoslint.analyzer.config.spring.SpringEnvironment;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.AnnotationMembers;
 import dev.eoslint.analyzer.ir.Expression;
@@ -52,7 +53,8 @@ record PropertySources(List<ConfigDocument> documents, boolean complete) {
   /** What adds to an environment, in a file that names its sources. Other code only reads them. */
   private static final Pattern ADDITION =
       Pattern.compile(
-          "(?:\\.|::)(?:add(?:First|Last|Before|After|OrMerge|PropertySource)|merge|replace|put|set(?:Default)?Propert|setLocation)"
+          "(?:\\.|::)(?:add(?:First|Last|Before|After|OrMerge|PropertySource)|merge|replace|set(?:Default)?Propert|setLocation)"
+              + "|get(?:Source|SystemProperties)\\(\\)(?s:.{0,400}?)(?:\\.|::)put"
               + "|PropertySourceLocator|PropertySourceLoader\\s*\\{|ConfigDataLoader|@\\w+PropertySource|extends\\s+\\w*PropertySource"
               + "|[(,]\\s*(?:env(?:ironment)?|[\\w.]*[sS]ources(?:\\(\\))?)\\s*[,)]");
 
@@ -152,7 +154,13 @@ record PropertySources(List<ConfigDocument> documents, boolean complete) {
             element ->
                 element instanceof Expression.Creation nested
                     ? names(AnnotationMembers.annotation(nested).members(), scope)
-                    : Stream.of(resourceName(element, scope).filter(readable)));
+                    : Stream.of(resourceName(element, scope))
+                        // Boot loads its own YAML files anyway, and ranks them higher.
+                        .filter(
+                            name ->
+                                name.filter(readable.negate().and(SpringEnvironment::reads))
+                                    .isEmpty())
+                        .map(name -> name.filter(readable)));
   }
 
   private static Optional<String> resourceName(Expression location, TypeSymbol scope) {

@@ -71,14 +71,29 @@ public final class VariableSearch {
             .noneMatch(entry -> nested.matcher(entry.key()).find());
   }
 
+  /** Returns the entry that has the {@linkplain #onlyDefinition only definition} of a property. */
+  public Optional<ConfigEntry> onlyEntry(String name) {
+    return onlyDefinition(name)
+        .flatMap(
+            any ->
+                entriesNear(name).filter(entry -> SpringNames.same(name, entry.key())).findFirst());
+  }
+
+  /** Returns the entries for production that have exactly this key, under any prefix. */
+  public Stream<ConfigEntry> entriesEndingIn(String key) {
+    return entriesNear(key).filter(entry -> ("." + entry.key()).endsWith("." + key));
+  }
+
+  private Stream<ConfigEntry> entriesNear(String name) {
+    return configurations
+        .settingDocuments(Pattern.compile(spellings(name.substring(name.lastIndexOf('.') + 1))))
+        .filter(document -> !isForDevelopment(document))
+        .flatMap(document -> document.entries().stream());
+  }
+
   private Optional<Value> findDefinition(String name) {
     List<ConfigEntry> entries =
-        configurations
-            .settingDocuments(Pattern.compile(spellings(name.substring(name.lastIndexOf('.') + 1))))
-            .filter(document -> !isForDevelopment(document))
-            .flatMap(document -> document.entries().stream())
-            .filter(entry -> SpringNames.same(name, entry.key()))
-            .toList();
+        entriesNear(name).filter(entry -> SpringNames.same(name, entry.key())).toList();
     Set<String> files =
         entries.stream().map(entry -> entry.site().file()).collect(Collectors.toSet());
     // A launcher, a manifest or a script may override the files.

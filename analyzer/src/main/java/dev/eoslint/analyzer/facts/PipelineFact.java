@@ -136,4 +136,9 @@ public final class PipelineFact implements Frame.Processing {
   public List<CallStep> pathFrom(List<CallStep> inner) {
     return Actions.pathBetween(path, inner);
   }
+
+  /** Returns whether its container or its own code opens a transaction. */
+  public boolean hasTransaction() {
+    return !transactions().isEmpty() || !ownTransactions().isEmpty();
+  }
 }

@@ -10,8 +10,24 @@ import java.util.Optional;
  *
  * @param reader the {@linkplain Consumer#creation creation} of the consumer that reads the records
  * @param source the consumer that the settings alone describe
+ * @param searched the only key that they count for, if a search for that key has found them
  */
-public record AssumedSettings(Site reader, Consumer source) {
+public record AssumedSettings(Site reader, Consumer source, @Internal Optional<String> searched) {
+  /** Creates settings that count for all keys. */
+  public AssumedSettings(Site reader, Consumer source) {
+    this(reader, source, Optional.empty());
+  }
+
+  /** Returns whether a search for {@code key} has found the settings of a reader. */
+  @Internal
+  public static boolean areSearched(String key, Consumer reader, KafkaApplication application) {
+    return application.consuming().assumedSettings().stream()
+        .anyMatch(
+            assumed ->
+                assumed.reader().equals(reader.creation())
+                    && assumed.searched().equals(Optional.of(key)));
+  }
+
   /** Returns the settings that a reader may get, if it does not matter for {@code key} which. */
   @Internal
   public static List<Consumer> agreeingOn(
@@ -19,6 +35,7 @@ public record AssumedSettings(Site reader, Consumer source) {
     List<Consumer> sources =
         application.consuming().assumedSettings().stream()
             .filter(assumed -> assumed.reader().equals(reader.creation()))
+            .filter(assumed -> assumed.searched().map(key::equals).orElse(true))
             .map(AssumedSettings::source)
             .toList();
     Optional<String> byDefault =

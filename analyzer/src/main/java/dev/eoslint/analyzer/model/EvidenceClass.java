@@ -38,7 +38,12 @@ public enum EvidenceClass {
   /** An old client has a weakness that a rare failure exposes. */
   OLD_CLIENT,
   /** An abort fails on a producer that has already failed for good. */
-  FAILING_ABORT;
+  FAILING_ABORT,
+  /**
+   * The way of a setting to its consumer is lost, and nothing in the application sets the right
+   * value.
+   */
+  KEY_SEARCH;
 
   /** Returns its name in reports, such as {@code unchecked-send}. */
   public String word() {

@@ -17,7 +17,7 @@ public final class EvidenceTable {
   /** Returns what a rule's warning with this evidence is, unless the run is strict. */
   public static Severity severityOf(EvidenceClass evidence) {
     return switch (evidence) {
-      case EARLY_COMMIT -> Severity.WARNING;
+      case EARLY_COMMIT, KEY_SEARCH -> Severity.WARNING;
       case UNCHECKED_SEND,
           ERROR_HANDLER,
           SWALLOWED_FAILURE,

@@ -2,6 +2,7 @@ package dev.eoslint.rules.pipeline;
 
 import dev.eoslint.analyzer.model.AssumedPipeline;
 import dev.eoslint.analyzer.model.Consumer;
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Pipeline;
 import dev.eoslint.analyzer.model.Site;
@@ -37,6 +38,7 @@ import java.util.Optional;
     infoIf = "a Flink source does not start from the group's offsets",
     confidence = Confidence.HIGH,
     fixable = true,
+    evidence = EvidenceClass.KEY_SEARCH,
     tags = {"consumer", "transactions", "offsets"})
 @Needs
 public final class AutoCommitInTransactionalLoop implements Rule {
@@ -99,9 +101,11 @@ public final class AutoCommitInTransactionalLoop implements Rule {
 
   private static Problem problem(ConsumerSetting setting) {
     AutoCommit auto = autoCommit(setting);
-    return Problem.at(
-            auto.site(),
-            "Transactional pipeline auto-commits offsets: %s.".formatted(auto.phrase()))
+    return setting
+        .classify(
+            Problem.at(
+                auto.site(),
+                "Transactional pipeline auto-commits offsets: %s.".formatted(auto.phrase())))
         .withWhy(
             "Offsets are committed outside the transaction, so the records of an aborted transaction can be lost."
                 + setting.assumption());

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.model.AssumedSettings;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Consumer;
 import dev.eoslint.analyzer.model.Environments;
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.model.FrameworkDefault;
 import dev.eoslint.analyzer.model.KafkaApplication;
@@ -11,6 +12,7 @@ import dev.eoslint.analyzer.model.Pipeline;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.rule.FixIntent;
+import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.rules.setting.Keys;
 import dev.eoslint.rules.setting.Stated;
 import java.util.ArrayList;
@@ -24,19 +26,24 @@ import java.util.Optional;
  *     that is only assumed to get them
  * @param setting where the key is set; empty if a default applies
  * @param assumptions the clauses that say what is assumed; none if the value is certain
+ * @param searched whether only a search of the application for the key shows the value
  */
 record ConsumerSetting(
     Consumer owner,
     ClientConfig config,
     Optional<Setting> setting,
     String value,
-    List<String> assumptions) {
+    List<String> assumptions,
+    boolean searched) {
 
   /** Returns the value of {@code key} in each profile that shows one. */
   static List<ConsumerSetting> of(Consumer reader, String key, KafkaApplication application) {
     List<Consumer> sources =
         AssumedSettings.agreeingOn(key, reader, application).stream()
-            .filter(each -> decides(each, reader, key))
+            .filter(
+                each ->
+                    AssumedSettings.areSearched(key, reader, application)
+                        || decides(each, reader, key))
             .toList();
     return sources.isEmpty()
         ? of(reader, Optional.empty(), key, application)
@@ -48,6 +55,7 @@ record ConsumerSetting(
   private static List<ConsumerSetting> of(
       Consumer reader, Optional<Consumer> source, String key, KafkaApplication application) {
     Consumer owner = source.orElse(reader);
+    boolean searched = source.isPresent() && AssumedSettings.areSearched(key, reader, application);
     boolean isAssumedPipeline =
         application.consuming().assumedPipelines().stream()
             .anyMatch(pipeline -> pipeline.consumer().creation().equals(reader.creation()));
@@ -58,7 +66,11 @@ record ConsumerSetting(
       }
       List<String> assumptions = new ArrayList<>();
       source.ifPresent(
-          any -> assumptions.add("the consumer gets these settings, as no others fit it better"));
+          any ->
+              assumptions.add(
+                  searched
+                      ? "the repository has all settings of the consumer: none gives the key another value"
+                      : "the consumer gets these settings, as no others fit it better"));
       if (isAssumedPipeline) {
         assumptions.add("this consumer feeds the transactional producer");
       }
@@ -75,7 +87,8 @@ record ConsumerSetting(
       value.ifPresent(
           text ->
               found.add(
-                  new ConsumerSetting(owner, config, setting, text, List.copyOf(assumptions))));
+                  new ConsumerSetting(
+                      owner, config, setting, text, List.copyOf(assumptions), searched)));
     }
     return found;
   }
@@ -147,6 +160,9 @@ record ConsumerSetting(
   /** Returns the fix that gives {@code key} another value. */
   FixIntent intent(String key, String wanted) {
     FixIntent intent = FixIntent.set(owner, config, key, wanted);
+    if (searched) {
+      return intent.withRisk("Other consumers may get the same settings.");
+    }
     boolean isUnderOwnPrefix =
         config.naming().isPresent()
             && owner.framework() == Framework.KAFKA_CLIENTS
@@ -159,6 +175,11 @@ record ConsumerSetting(
   /** Returns whether the value is that of a Compose file, and no default. */
   boolean isExample() {
     return setting.flatMap(ConsumerSetting::exampleOf).isPresent();
+  }
+
+  /** Returns {@code problem} with the class of this evidence, if it has one. */
+  Problem classify(Problem problem) {
+    return searched ? problem.withEvidence(EvidenceClass.KEY_SEARCH) : problem;
   }
 
   boolean isCertain() {

@@ -93,11 +93,15 @@ record Isolation(
                 SettingFix.set(
                         level.owner(), level.config(), Keys.ISOLATION_LEVEL, "read_committed")
                     .text());
-    return unread
-        .map(
-            ignored -> problem.withRelated(ignored.setting().site(), "does not reach the consumer"))
-        .or(() -> variable().map(origin -> problem.withRelated(origin, "sets the value")))
-        .orElse(problem)
+    return level
+        .classify(
+            unread
+                .map(
+                    ignored ->
+                        problem.withRelated(
+                            ignored.setting().site(), "does not reach the consumer"))
+                .or(() -> variable().map(origin -> problem.withRelated(origin, "sets the value")))
+                .orElse(problem))
         .withRelated(consumer.creation(), "the consumer");
   }
 

@@ -2,6 +2,7 @@ package dev.eoslint.rules.pipeline;
 
 import dev.eoslint.analyzer.model.AssumedPipeline;
 import dev.eoslint.analyzer.model.Consumer;
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.FlowTrait;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Pipeline;
@@ -35,6 +36,7 @@ import java.util.Set;
         "it is only a default, and either the project writes the input without transactions, or a Spring Boot listener changes nothing and the transactions are for other code; or if the consumer only observes on purpose",
     confidence = Confidence.HIGH,
     fixable = true,
+    evidence = EvidenceClass.KEY_SEARCH,
     tags = {"consumer", "transactions", "isolation"})
 @Needs(FlowTrait.ASKS_FOR_UNCOMMITTED)
 public final class PipelineReadsUncommitted implements Rule {

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.AssumedPipeline;
 import dev.eoslint.analyzer.model.AssumedSettings;
 import dev.eoslint.analyzer.model.Consumer;
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.FlowTrait;
 import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.model.KafkaApplication;
@@ -39,9 +40,10 @@ import java.util.stream.Stream;
     since = "0.1.0",
     severity = Severity.WARNING,
     infoIf =
-        "the consumer is in another repository or seems to use another cluster, a topic name is not known, or it only observes on purpose",
+        "the consumer is in another repository or seems to use another cluster, a topic name or the guarantee of a topology is not known, or it only observes on purpose",
     confidence = Confidence.HIGH,
     fixable = true,
+    evidence = EvidenceClass.KEY_SEARCH,
     tags = {"consumer", "transactions", "isolation"})
 @Needs(FlowTrait.ASKS_FOR_UNCOMMITTED)
 public final class TransactionalTopicReadUncommitted implements Rule {
@@ -59,13 +61,10 @@ public final class TransactionalTopicReadUncommitted implements Rule {
             .forEach(problems::add);
       }
     }
-    for (Consumer streams : StreamsReaders.of(application)) {
-      inputs
-          .first(streams)
-          .ifPresent(
-              input ->
-                  Isolation.uncommitted(streams, application)
-                      .forEach(isolation -> problems.add(problem(isolation, "Topology", input))));
+    for (StreamsReaders.Reader streams : StreamsReaders.of(application)) {
+      Isolation.uncommitted(streams.consumer(), application)
+          .flatMap(isolation -> ofTopology(isolation, streams.certain(), inputs).stream())
+          .forEach(problems::add);
     }
     for (Consumer file : filesWithoutCode(application)) {
       inputs
@@ -121,6 +120,28 @@ public final class TransactionalTopicReadUncommitted implements Rule {
                 inputs
                     .undecided(consumer)
                     .filter(any -> !isInTransaction(consumer, application))
+                    .map(send -> undecided(isolation, send)));
+  }
+
+  private static Optional<Problem> ofTopology(
+      Isolation isolation, boolean certain, TransactionalInputs inputs) {
+    return inputs
+        .first(isolation.consumer())
+        .map(input -> problem(isolation, "Topology", input))
+        .map(
+            problem ->
+                certain
+                    ? problem
+                    : problem
+                        .withSeverity(Severity.INFO)
+                        .withWhy(
+                            problem.why()
+                                + " This is only an info because the topology may run with exactly-once or other settings."))
+        .or(
+            () ->
+                inputs
+                    .undecided(isolation.consumer())
+                    .filter(any -> certain)
                     .map(send -> undecided(isolation, send)));
   }
 

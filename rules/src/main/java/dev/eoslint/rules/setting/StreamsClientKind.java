@@ -87,7 +87,8 @@ enum StreamsClientKind {
         config.complete(),
         config.profile(),
         config.beginning(),
-        config.naming());
+        config.naming(),
+        config.unreadSource());
   }
 
   /** Returns what the client gets of a setting, which is nothing when it is replaced. */

@@ -7,8 +7,8 @@ import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.StreamsApplication;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The consumers that Kafka Streams makes for the topologies without exactly-once, which keep the
@@ -17,30 +17,43 @@ import java.util.Optional;
 public final class StreamsReaders {
   private StreamsReaders() {}
 
-  /** Returns one for each topology whose application is known, with the topics of that topology. */
-  public static List<Consumer> of(KafkaApplication application) {
-    return application.flows().stream()
-        .filter(flow -> flow.origin().kind() == Flow.Kind.TOPOLOGY)
-        .flatMap(
-            flow ->
-                runnerOf(flow, application)
-                    .filter(streams -> isAtLeastOnce(streams, application))
-                    .map(streams -> consumerOf(streams, flow))
-                    .stream())
-        .toList();
+  /**
+   * The consumer of a topology, with its topics.
+   *
+   * @param certain false if other settings may apply to the topology, or exactly-once may be on
+   */
+  public record Reader(Consumer consumer, boolean certain) {}
+
+  /** Returns one for each topology and each application that may run it. */
+  public static List<Reader> of(KafkaApplication application) {
+    List<Reader> readers = new ArrayList<>();
+    for (Flow flow : application.flows()) {
+      List<StreamsApplication> runners =
+          flow.origin().kind() == Flow.Kind.TOPOLOGY ? runnersOf(flow, application) : List.of();
+      runners.forEach(
+          streams ->
+              readers.add(
+                  new Reader(
+                      consumerOf(streams, flow, application),
+                      runners.stream().allMatch(other -> other.configs().equals(streams.configs()))
+                          && isAtLeastOnce(streams, application))));
+    }
+    return readers;
   }
 
-  /** A topology reaches the settings of each application that may run it. */
-  private static Optional<StreamsApplication> runnerOf(
-      Flow topology, KafkaApplication application) {
-    List<StreamsApplication> runners =
+  /**
+   * A topology reaches the settings of each application that may run it, and that may have none.
+   */
+  private static List<StreamsApplication> runnersOf(Flow topology, KafkaApplication application) {
+    List<StreamsApplication> reached =
         application.streams().applications().stream()
-            .filter(
-                streams ->
-                    !placesOf(streams).isEmpty()
-                        && topology.reached().containsAll(placesOf(streams)))
+            .filter(streams -> topology.reached().containsAll(placesOf(streams)))
             .toList();
-    return runners.size() == 1 ? Optional.of(runners.get(0)) : Optional.empty();
+    List<StreamsApplication> tuned =
+        reached.stream().filter(streams -> !placesOf(streams).isEmpty()).toList();
+    return tuned.isEmpty()
+        ? reached.stream().filter(streams -> streams.module().equals(topology.module())).toList()
+        : tuned;
   }
 
   private static List<Site> placesOf(StreamsApplication streams) {
@@ -55,14 +68,22 @@ public final class StreamsReaders {
         .allMatch(
             config ->
                 ProcessingGuarantee.of(config, streams, application)
-                    == ProcessingGuarantee.AT_LEAST_ONCE);
+                        == ProcessingGuarantee.AT_LEAST_ONCE
+                    || (config.naming().isPresent()
+                        && config.unreadSource().isPresent()
+                        && !config.mentions(Keys.PROCESSING_GUARANTEE)));
   }
 
-  private static Consumer consumerOf(StreamsApplication streams, Flow topology) {
+  private static Consumer consumerOf(
+      StreamsApplication streams, Flow topology, KafkaApplication application) {
     return new Consumer(
         streams.creation(),
         streams.framework(),
         streams.configs().stream()
+            .filter(
+                config ->
+                    ProcessingGuarantee.of(config, streams, application)
+                        != ProcessingGuarantee.EXACTLY_ONCE)
             .map(
                 config ->
                     StreamsClientKind.MAIN_CONSUMER.reached(

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -23,6 +24,10 @@ final class ConfigImports {
   private static final String IMPORT = "spring.config.import";
   private static final String RESOURCES = "resources/";
   private static final String IN_JAR = ".jar!/";
+
+  /** A developer's uncommitted file, which stands in for the variables of a deployment. */
+  private static final Pattern LOCAL_VARIABLES =
+      Pattern.compile("optional:file:[./]*\\.env(?:\\[\\.properties])?");
 
   private final Map<String, List<ConfigDocument>> documentsByPath;
 
@@ -52,7 +57,9 @@ final class ConfigImports {
   private boolean allAtHand(ConfigDocument document, Set<String> visited) {
     for (String location : Layer.texts(document, IMPORT)) {
       Optional<String> path = path(location, document.path());
-      if (path.isEmpty()) {
+      if (path.isEmpty() && LOCAL_VARIABLES.matcher(location).matches()) {
+        continue;
+      } else if (path.isEmpty()) {
         return false;
       }
       boolean closed =

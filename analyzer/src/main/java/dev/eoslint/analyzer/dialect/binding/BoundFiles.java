@@ -1,13 +1,18 @@
 package dev.eoslint.analyzer.dialect.binding;
 
+import dev.eoslint.analyzer.config.Stages;
 import dev.eoslint.analyzer.dialect.spi.TextParser;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.jdk.FileHandles;
 import dev.eoslint.analyzer.engine.jdk.ResourceFiles;
 import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.state.ConfigMap;
+import dev.eoslint.analyzer.environment.CandidateFiles;
 import dev.eoslint.analyzer.environment.Configurations;
+import dev.eoslint.analyzer.source.Folders;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,11 +45,39 @@ final class BoundFiles {
         .filter(any -> source.text().isEmpty())
         .flatMap(AbstractValue::text)
         .map(name -> configurations.structuredFiles(scheme + name, call.site().file()))
-        .filter(files -> files.size() == 1)
-        .flatMap(files -> DataNode.rootOf(files.get(0), /* assumed= */ false));
+        .flatMap(
+            files -> {
+              List<DataNode> roots =
+                  files.stream()
+                      .flatMap(file -> DataNode.rootOf(file, /* assumed= */ false).stream())
+                      .toList();
+              return roots.size() == files.size() ? anyOf(roots) : Optional.empty();
+            });
   }
 
-  /** Returns the only file whose keys are the properties of {@code type}, as defaults. */
+  /**
+   * Siblings with the same sections, such as one for each region, are each judged as a profile is.
+   */
+  private Optional<DataNode> anyOf(List<DataNode> roots) {
+    if (roots.stream()
+            .map(root -> List.of(Folders.parent(root.site().file()), root.members().keySet()))
+            .distinct()
+            .count()
+        != 1) {
+      return Optional.empty();
+    }
+    Map<String, ConfigMap> byPath = new LinkedHashMap<>();
+    List<DataNode> deployed = Stages.inProduction(roots, root -> root.site().file());
+    if (deployed.size() > 1) {
+      deployed.forEach(root -> byPath.put(root.site().file(), root.flat()));
+      configurations.addCandidates(new CandidateFiles(byPath));
+    }
+    return deployed.stream().reduce(DataNode::or);
+  }
+
+  /**
+   * Returns the file, or the siblings, whose keys are the properties of {@code type}, as defaults.
+   */
   Optional<DataNode> onlyOneFor(TypeSymbol type) {
     return matching.computeIfAbsent(type, this::search);
   }
@@ -55,7 +88,7 @@ final class BoundFiles {
             .flatMap(file -> DataNode.rootOf(file, /* assumed= */ true).stream())
             .filter(root -> fits(root, type))
             .toList();
-    return fitting.size() == 1 ? Optional.of(fitting.get(0)) : Optional.empty();
+    return anyOf(fitting);
   }
 
   private static boolean fits(DataNode root, TypeSymbol type) {

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.config.ConfigFile;
 import dev.eoslint.analyzer.config.ValueStyle;
 import dev.eoslint.analyzer.config.placeholder.Placeholders;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.state.ConfigMap;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
 import java.util.ArrayList;
@@ -21,6 +22,8 @@ final class DataNode {
   private final Map<String, DataNode> members = new LinkedHashMap<>();
   private final Site site;
   private Optional<AbstractValue> leaf = Optional.empty();
+
+  private boolean conditional;
 
   private DataNode(Site site) {
     this.site = site;
@@ -84,6 +87,57 @@ final class DataNode {
             assumed && value.text().isPresent()
                 ? new Value.External(entry.key(), Optional.of(value), value.origins())
                 : value));
+  }
+
+  /** Returns the node that is either this one or {@code other}. */
+  DataNode or(DataNode other) {
+    DataNode joined = new DataNode(site);
+    joined.conditional = conditional || other.conditional;
+    if (leaf.isPresent() || other.leaf.isPresent()) {
+      joined.leaf =
+          Optional.of(
+              AbstractValue.join(
+                  leaf.orElseGet(AbstractValue::opaque),
+                  other.leaf.orElseGet(AbstractValue::opaque)));
+    }
+    members.forEach(
+        (name, own) ->
+            joined.members.put(
+                name,
+                Optional.ofNullable(other.members.get(name)).map(own::or).orElseGet(own::perhaps)));
+    other.members.forEach(
+        (name, its) -> joined.members.computeIfAbsent(name, any -> its.perhaps()));
+    return joined;
+  }
+
+  private DataNode perhaps() {
+    DataNode copy = new DataNode(site);
+    copy.conditional = true;
+    copy.leaf = leaf;
+    members.forEach((name, member) -> copy.members.put(name, member.perhaps()));
+    return copy;
+  }
+
+  /** Returns whether only some of the candidate files have it. */
+  boolean isConditional() {
+    return conditional;
+  }
+
+  /** Returns the single values below it by their dotted paths. */
+  ConfigMap flat() {
+    Map<String, ConfigMap.Entry> entries = new LinkedHashMap<>();
+    addLeaves("", entries);
+    return new ConfigMap(entries, true, List.of(), Optional.empty(), Optional.empty());
+  }
+
+  private void addLeaves(String prefix, Map<String, ConfigMap.Entry> entries) {
+    members.forEach(
+        (name, member) -> {
+          member.leaf.ifPresent(
+              value ->
+                  entries.put(prefix + name, new ConfigMap.Entry(value, member.site, name, false)));
+          member.addLeaves(prefix + name + ".", entries);
+        });
   }
 
   Site site() {

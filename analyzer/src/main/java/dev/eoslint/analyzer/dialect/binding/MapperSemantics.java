@@ -119,6 +119,7 @@ final class MapperSemantics implements LibrarySemantics {
       return call.argumentOrOpaque(0)
           .text()
           .map(node.members()::get)
+          .filter(member -> !member.isConditional())
           .map(member -> tree(member, call));
     }
     return node.leaf()

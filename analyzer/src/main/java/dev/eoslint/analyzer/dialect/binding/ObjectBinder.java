@@ -41,6 +41,10 @@ record ObjectBinder(Execution at, Site site) {
 
   /** Returns what {@code node} becomes in a variable of {@code type}. */
   AbstractValue value(JavaType type, DataNode node) {
+    return node.isConditional() ? AbstractValue.ofType(type) : content(type, node);
+  }
+
+  private AbstractValue content(JavaType type, DataNode node) {
     Optional<AbstractValue> leaf = node.leaf();
     if (leaf.isPresent()) {
       return isPlain(type) || leaf.get() instanceof AbstractValue.Null
@@ -71,7 +75,14 @@ record ObjectBinder(Execution at, Site site) {
   private AbstractValue map(JavaType values, DataNode node) {
     ConfigMap map = ConfigMap.empty();
     for (Map.Entry<String, DataNode> member : node.members().entrySet()) {
-      map = map.with(member.getKey(), value(values, member.getValue()), member.getValue().site());
+      map =
+          map.with(
+              member.getKey(),
+              new ConfigMap.Entry(
+                  content(values, member.getValue()),
+                  member.getValue().site(),
+                  member.getKey(),
+                  member.getValue().isConditional()));
     }
     return at.state().reference(map);
   }

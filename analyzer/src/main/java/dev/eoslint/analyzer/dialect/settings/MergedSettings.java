@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.settings;
 
 import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.facts.PipelineFact;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.UnseenInput;
@@ -22,19 +23,23 @@ record MergedSettings(Restatements restatements, List<Setting> known, List<Unuse
   /** Makes that assumption for the consumers of the pipelines with a transaction. */
   void assumeIn(FactCollector facts) {
     facts.pipelines().stream()
-        .filter(each -> !each.transactions().isEmpty() || !each.ownTransactions().isEmpty())
+        .filter(PipelineFact::hasTransaction)
         .flatMap(pipeline -> pipeline.consumer().stream())
         .forEach(
             consumer ->
                 consumer.configure(consumer.configs().stream().map(this::assumed).toList()));
   }
 
-  private ClientConfig assumed(ClientConfig config) {
+  /** Returns whether code makes the settings itself, and all that is unknown are overrides. */
+  static boolean areOwnWithOverrides(ClientConfig config) {
     boolean isOwn =
         KEYS.stream().anyMatch(config::mentions)
             || (config.mentions(UnusedSettings.GROUP_ID) && config.mentions("bootstrap.servers"));
-    return isOwn
-            && config.unseen().filter(UnseenInput::merged).isPresent()
+    return isOwn && config.unseen().filter(UnseenInput::merged).isPresent();
+  }
+
+  private ClientConfig assumed(ClientConfig config) {
+    return areOwnWithOverrides(config)
             && KEYS.stream().noneMatch(key -> !config.mentions(key) && isStatedElsewhere(key))
         ? config.withOnlyUnread("the map that is merged into the settings")
         : config;

@@ -1,8 +1,10 @@
 package dev.eoslint.analyzer.dialect.settings;
 
+import dev.eoslint.analyzer.config.Stages;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.ConsumerFactoryFact;
 import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.facts.PipelineFact;
 import dev.eoslint.analyzer.model.AssumedPipeline;
 import dev.eoslint.analyzer.model.AssumedSettings;
 import dev.eoslint.analyzer.model.Servers;
@@ -10,9 +12,11 @@ import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.project.Modules;
 import dev.eoslint.analyzer.source.Folders;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -23,7 +27,22 @@ import java.util.stream.Stream;
  * consumer is transactional, and the settings can only fill in for it. Otherwise they form a
  * pipeline with the transactional id beside them.
  */
-record Pairing(FactCollector facts, Modules modules, ClientUse use) {
+final class Pairing {
+  private final FactCollector facts;
+  private final Modules modules;
+  private final ClientUse use;
+  private final Set<Site> filled = new HashSet<>();
+
+  Pairing(FactCollector facts, Modules modules, ClientUse use) {
+    this.facts = facts;
+    this.modules = modules;
+    this.use = use;
+  }
+
+  /** Returns where the consumers are created that have got settings. */
+  Set<Site> filled() {
+    return Set.copyOf(filled);
+  }
 
   /**
    * Pairs the consumers that files and maps describe, and those that code prepares and never uses.
@@ -59,8 +78,15 @@ record Pairing(FactCollector facts, Modules modules, ClientUse use) {
 
   /**
    * Gives the settings to the only consumer that lacks its own, or else to the transactional ones.
+   * A file for development does not say what production gets.
    */
-  void fillIn(List<ClientFact> described) {
+  void fillIn(List<ClientFact> all) {
+    List<ClientFact> described =
+        all.stream()
+            .filter(
+                each ->
+                    each.creation().isInCode() || !Stages.isForDevelopment(each.creation().file()))
+            .toList();
     List<Site> open = use.openUsers();
     for (Site user : open) {
       if (isTransactional(user)) {
@@ -78,6 +104,7 @@ record Pairing(FactCollector facts, Modules modules, ClientUse use) {
     List<ClientFact> sources = isHandedIn && !use.idle().isEmpty() ? use.idle() : described;
     for (ClientFact source : sources) {
       facts.addConsumer(source);
+      filled.add(user);
       facts.see(AssumedSettings.class, model -> new AssumedSettings(user, model.consumer(source)));
     }
   }
@@ -93,7 +120,7 @@ record Pairing(FactCollector facts, Modules modules, ClientUse use) {
 
   private boolean isTransactional(Site user) {
     return facts.pipelines().stream()
-        .filter(each -> !each.transactions().isEmpty() || !each.ownTransactions().isEmpty())
+        .filter(PipelineFact::hasTransaction)
         .anyMatch(
             each -> each.consumer().map(ClientFact::creation).orElse(each.entry()).equals(user));
   }

@@ -111,6 +111,16 @@ record Restatements(Set<MethodSymbol> run) {
         .min(Comparator.naturalOrder());
   }
 
+  /**
+   * Returns whether code states {@code key} with a builder's method, and so without the key itself.
+   */
+  boolean hasBuilderStepFor(String key) {
+    return run.stream()
+        .filter(method -> Site.libraryOf(method.owner().file().path()).isEmpty())
+        .flatMap(method -> TreeWalk.find(Expression.Call.class, method.declaration()))
+        .anyMatch(call -> isStepOfBuilder(key, call));
+  }
+
   private static boolean states(String key, Expression.Call call, TypeSymbol in) {
     return Stream.of("get", "contains", "remove").noneMatch(call.name()::startsWith)
         && !Reporting.isReport(call.name())

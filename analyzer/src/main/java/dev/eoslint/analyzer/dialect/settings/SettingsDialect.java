@@ -119,11 +119,13 @@ public final class SettingsDialect implements Dialect {
           facts.addProducer(client);
         }
       }
+      Pairing pairing = new Pairing(facts, module.modules(), use);
       if (!isLibrary()) {
-        new Pairing(facts, module.modules(), use).pair(consumers);
+        pairing.pair(consumers);
         new MergedSettings(restatements, settingsOfClients(), unused).assumeIn(facts);
+        new KeySearch(module, use, restatements).assumeBeside(pairing.filled());
       } else if (!ofLibraries.isEmpty()) {
-        new Pairing(facts, module.modules(), use).fillIn(consumers);
+        pairing.fillIn(consumers);
       }
     }
 

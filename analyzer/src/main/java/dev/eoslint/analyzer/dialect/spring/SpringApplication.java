@@ -11,7 +11,6 @@ import dev.eoslint.analyzer.dialect.spring.bean.PostProcessors;
 import dev.eoslint.analyzer.dialect.spring.bean.SelfStartingBeans;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
-import dev.eoslint.analyzer.dialect.spring.bean.UnusedFactories;
 import dev.eoslint.analyzer.dialect.spring.boot.IgnoredProperties;
 import dev.eoslint.analyzer.dialect.spring.delivery.BoundFactories;
 import dev.eoslint.analyzer.dialect.spring.delivery.Deliveries;
@@ -93,12 +92,9 @@ final class SpringApplication implements DialectSession {
     return List.of(
         calls,
         events,
-        new Coexistence(beans.applications(), module),
+        new Coexistence(beans, module),
         new SpringFrameworkModel(
-            beans,
-            boot.beanFactory(),
-            new BoundSettings(beans, module.configurations()),
-            new UnusedFactories(beans)),
+            beans, boot.beanFactory(), new BoundSettings(beans, module.configurations())),
         new MethodProxies(
             new KafkaManagers(beans, module),
             databases,

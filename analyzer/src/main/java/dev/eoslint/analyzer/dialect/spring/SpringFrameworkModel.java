@@ -4,7 +4,6 @@ import dev.eoslint.analyzer.dialect.inject.Execution;
 import dev.eoslint.analyzer.dialect.spring.bean.BeanFactory;
 import dev.eoslint.analyzer.dialect.spring.bean.BoundSettings;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
-import dev.eoslint.analyzer.dialect.spring.bean.UnusedFactories;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.AnnotationRole;
@@ -19,8 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** What Spring injects. */
-record SpringFrameworkModel(
-    SpringBeans definitions, BeanFactory beans, BoundSettings settings, UnusedFactories unused)
+record SpringFrameworkModel(SpringBeans definitions, BeanFactory beans, BoundSettings settings)
     implements FrameworkModel {
 
   @Override
@@ -54,7 +52,7 @@ record SpringFrameworkModel(
 
   @Override
   public boolean neverRuns(MethodSymbol method) {
-    return definitions.activation().excludes(method) || unused.contains(method);
+    return definitions.activation().neverRuns(method);
   }
 
   @Override

@@ -28,8 +28,8 @@ import java.util.TreeMap;
  *
  * <p>Source: {@code KafkaStreamsProducer} of Quarkus: it passes on what stands under {@code
  * kafka.}, {@code quarkus.kafka-streams.} and {@code kafka-streams.}, of which the later wins, and
- * needs none of them. System properties and environment variables can set any key, so that the
- * configuration is never complete.
+ * needs none of them. System properties and environment variables can set any key, so its defaults
+ * are only assumed.
  */
 final class QuarkusStreams {
 
@@ -60,7 +60,12 @@ final class QuarkusStreams {
     module.configurations().microProfileConfig().gap().ifPresent(module.facts()::addGap);
     List<ClientConfig> configs =
         module.configurations().microProfileConfig().profiles().stream()
-            .map(profile -> config(profile, module.keys()))
+            .map(
+                profile ->
+                    config(
+                        profile,
+                        module.keys(),
+                        module.configurations().microProfileConfig().complete()))
             .toList();
     configs.stream()
         .flatMap(config -> config.settings().stream())
@@ -68,6 +73,12 @@ final class QuarkusStreams {
         .min(
             Comparator.comparing((Site site) -> !MicroProfileConfig.reads(site.file()))
                 .thenComparing(Comparator.naturalOrder()))
+        .or(
+            () ->
+                module.configurations().microProfileConfig().profiles().stream()
+                    .flatMap(profile -> profile.under(OF_EXTENSION).values().stream())
+                    .map(ConfigProperty::site)
+                    .min(Comparator.naturalOrder()))
         .map(
             first ->
                 new ClientFact(
@@ -92,7 +103,7 @@ final class QuarkusStreams {
             .anyMatch(key -> key.contains(OF_EXTENSION) || (quarkus && key.contains(PASSED_ON)));
   }
 
-  private static ClientConfig config(ProfileProperties profile, ConfigKeys keys) {
+  private static ClientConfig config(ProfileProperties profile, ConfigKeys keys, boolean complete) {
     Map<String, ConfigProperty> passed = new TreeMap<>(profile.under(SHARED));
     // The other shared keys are meant for the application's plain clients.
     passed
@@ -104,14 +115,15 @@ final class QuarkusStreams {
     passed.keySet().removeAll(OWN_KEYS);
     passed.putAll(profile.under(PASSED_ON));
     return new ClientConfig(
-        ClientRole.STREAMS,
-        passed.entrySet().stream()
-            .map(entry -> entry.getValue().asSetting(entry.getKey()))
-            .toList(),
-        List.of(),
-        List.of(),
-        false,
-        profile.profile(),
-        Optional.empty());
+            ClientRole.STREAMS,
+            passed.entrySet().stream()
+                .map(entry -> entry.getValue().asSetting(entry.getKey()))
+                .toList(),
+            List.of(),
+            List.of(),
+            complete,
+            profile.profile(),
+            Optional.empty())
+        .withUnreadSource("the environment");
   }
 }

@@ -91,7 +91,10 @@ record StreamsCreation(
             read.frameworkDefaults(),
             read.complete(),
             read.profile(),
-            read.beginning());
+            read.beginning(),
+            read.naming(),
+            read.unreadSource(),
+            read.unseen());
     ClientFact application =
         new ClientFact(
             invocation.site(),

@@ -25,6 +25,7 @@ import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.knowledge.names.Guess;
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.UnseenInput;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -248,6 +249,7 @@ record LibraryCalls(Interpreter interpreter) {
           at.state().changeStatuses(id, Typestate::afterUnseenUse);
           at.state()
               .object(id, ConfigMap.class)
+              .filter(any -> !onlyReadsMaps(type, call))
               .ifPresent(
                   map ->
                       at.state()
@@ -272,6 +274,12 @@ record LibraryCalls(Interpreter interpreter) {
         .flowTracking()
         .unknownResult(
             invocation(type, receiver, call, at), new AbstractValue.Opaque(created, sources));
+  }
+
+  /** Kafka's own classes copy the settings that they get, and so does each {@code Configurable}. */
+  private static boolean onlyReadsMaps(Optional<JavaType> type, EvaluatedCall call) {
+    return LibraryName.SETTINGS_READER.matches(
+        type.map(JavaType::name).orElse("") + "." + call.name());
   }
 
   /** The JDK may hand an object back, and another library may fill it too. A task has been run. */

@@ -45,7 +45,20 @@ record Names(Interpreter interpreter) {
           .read(select.site(), select.name(), null, value, at.state(), at.frame());
       return value;
     }
-    return fieldOf(interpreter.evaluate(select.scope(), at), select, at);
+    return unresolvedKey(select, at)
+        .orElseGet(() -> fieldOf(interpreter.evaluate(select.scope(), at), select, at));
+  }
+
+  /** A class of keys, such as {@code SaslConfigs}, may come from any import on demand. */
+  private static Optional<AbstractValue> unresolvedKey(
+      Expression.Select select, ExecutionContext at) {
+    return select
+        .scope()
+        .simpleName()
+        .filter(name -> name.endsWith("Configs") && at.frame().type().fieldInScope(name).isEmpty())
+        .map(name -> Value.unseenConstant(name, select.name(), select.site()))
+        .filter(Value::isUnseenConstant)
+        .map(AbstractValue::of);
   }
 
   /**
@@ -157,6 +170,7 @@ record Names(Interpreter interpreter) {
   }
 
   private Optional<AbstractValue> staticallyImported(Expression.Name name, ExecutionContext at) {
+    Optional<AbstractValue> guess = Optional.empty();
     for (JavaFile.Import declared : at.frame().type().file().imports()) {
       if (declared.mayImportMember(name.identifier())) {
         String owner = declared.memberOwner();
@@ -168,9 +182,15 @@ record Names(Interpreter interpreter) {
         if (value.isPresent() && !guessed) {
           return value;
         }
+        // Whichever class has SSL_PROTOCOL_CONFIG, it is a key of its own.
+        if (guessed
+            && owner.startsWith("org.apache.kafka.")
+            && name.identifier().endsWith("_CONFIG")) {
+          guess = value;
+        }
       }
     }
-    return Optional.empty();
+    return guess;
   }
 
   private Optional<AbstractValue> staticField(

@@ -81,6 +81,10 @@ final class Relevance {
     return callers.contains(method);
   }
 
+  boolean leadsToClient(TypeSymbol type) {
+    return callers.containsMemberOf(type);
+  }
+
   List<TypeSymbol> implementationsWithClients(TypeSymbol type, String method) {
     return callers.implementing(type, method);
   }
@@ -91,14 +95,21 @@ final class Relevance {
             .anyMatch(id -> !state.statuses(id).isEmpty());
   }
 
-  /** Returns whether {@code method} returns or takes what can be the settings of a client. */
+  /**
+   * Returns whether {@code method} returns, takes or fills what can be the settings of a client.
+   */
   static boolean handlesSettings(MethodSymbol method) {
     Method declared = method.declaration();
     return isSettings(declared.returnType())
-        || declared.parameters().stream().anyMatch(parameter -> isSettings(parameter.type()));
+        || declared.parameters().stream().anyMatch(parameter -> isSettings(parameter.type()))
+        || method.owner().declaration().fields().stream()
+            .anyMatch(
+                field ->
+                    field.type().simpleName().equals("Properties")
+                        && declared.mayMention(field.name()));
   }
 
-  private static boolean isSettings(TypeName type) {
+  static boolean isSettings(TypeName type) {
     return SETTINGS.contains(type.simpleName())
         && (type.arguments().isEmpty()
             || Set.of("String", "Object")

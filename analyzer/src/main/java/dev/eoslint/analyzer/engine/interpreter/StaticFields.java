@@ -65,7 +65,7 @@ final class StaticFields {
       return new AbstractValue.Scalar(CommonPart.COUNTER.value(), value.sources());
     }
     if (!(value instanceof AbstractValue.Scalar)) {
-      doubtIfExposed(value, at.state());
+      doubtIfExposed(field, value, at.state());
       return mayBeReplaced(field, value, at) ? AbstractValue.ofType(field.type()) : value;
     } else if (field.declaration().isFinal() || isOfInterface(field)) {
       constants.put(field, value);
@@ -132,10 +132,18 @@ final class StaticFields {
     return holder;
   }
 
-  private static void doubtIfExposed(AbstractValue value, State state) {
+  /** Defaults that a class fills as it loads stay as they are, unless some method changes them. */
+  private void doubtIfExposed(FieldSymbol field, AbstractValue value, State state) {
     if (state.singleton(EXPOSED).isPresent()) {
       for (int id : value.references()) {
-        state.object(id, ConfigMap.class).ifPresent(map -> state.update(id, map.incomplete()));
+        state
+            .object(id, ConfigMap.class)
+            .filter(
+                map ->
+                    (map.entries().isEmpty() && StaticAssignments.blocksUsing(field).isEmpty())
+                        || !field.declaration().isFinal()
+                        || interpreter.laterChanges().writes().isMutated(field))
+            .ifPresent(map -> state.update(id, map.incomplete()));
       }
     }
   }

@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.engine.query.FieldChanges;
 import dev.eoslint.analyzer.engine.query.Lifecycle;
 import dev.eoslint.analyzer.engine.spi.AnnotationRole;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.state.ConfigMap;
 import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.State;
@@ -22,6 +23,7 @@ import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,6 +39,7 @@ final class SymbolicInputs {
   private final Interpreter interpreter;
   private final FieldChanges fieldChanges;
   private final ConstructedBeans beans;
+  private final PassedSettings passed;
   private final Map<String, List<LibrarySemantics>> following = new HashMap<>();
   private final Map<TypeSymbol, Lifecycle> lifecycles = new HashMap<>();
   private final Set<TypeSymbol> inCreation = new HashSet<>();
@@ -44,6 +47,7 @@ final class SymbolicInputs {
   SymbolicInputs(Interpreter interpreter, FieldChanges fieldChanges, ConstructedBeans beans) {
     this.interpreter = interpreter;
     this.beans = beans;
+    this.passed = new PassedSettings(interpreter);
     this.fieldChanges = fieldChanges;
   }
 
@@ -54,6 +58,7 @@ final class SymbolicInputs {
       arguments.add(
           interpreter
               .injected(withPropertyOf(method, parameter), method.owner(), state, frame)
+              .or(() -> passed.of(method, arguments.size(), state))
               .orElseGet(() -> fromOutside(parameter, method.owner(), state)));
     }
     return frame.scopes().isEmpty()
@@ -123,6 +128,19 @@ final class SymbolicInputs {
         .map(heir -> instanceOf(heir, state))
         .reduce(AbstractValue::join)
         .orElseGet(() -> instanceOf(type, state));
+  }
+
+  /** Returns an object of which only the injected properties are known. None of its code runs. */
+  AbstractValue withProperties(TypeSymbol type, State state) {
+    AbstractValue self = state.reference(new Instance(type, Map.of(), Optional.empty()));
+    for (FieldSymbol field : FieldChanges.instanceFields(type)) {
+      if (namesProperty(field.declaration().annotations())) {
+        interpreter
+            .injected(field.declaration(), type, state, Frame.startup(type, self))
+            .ifPresent(value -> Fields.write(self, field, value, state));
+      }
+    }
+    return self;
   }
 
   private AbstractValue instanceOf(TypeSymbol type, State state) {
@@ -214,6 +232,10 @@ final class SymbolicInputs {
     } else {
       starters.forEach(starter -> runIfDue(starter, self, at));
       openLazyClients(type, self, at);
+      Map<FieldSymbol, ConfigMap> settings = new LinkedHashMap<>();
+      for (FieldSymbol field : FieldChanges.instanceFields(type)) {
+        passed.in(field, self, fieldChanges, at.state()).ifPresent(map -> settings.put(field, map));
+      }
       interpreter
           .laterChanges()
           .forget(
@@ -223,7 +245,22 @@ final class SymbolicInputs {
               interpreter.framework().manages(type) || getsProperties(type)
                   ? MutableFields.Setters.PROJECT
                   : MutableFields.Setters.ANYONE);
+      settings.forEach((field, map) -> holdSettings(self, field, map, at.state()));
     }
+  }
+
+  /** The method that fills the field may ask whether it has run before, so that stays open. */
+  private static void holdSettings(
+      AbstractValue self, FieldSymbol field, ConfigMap map, State state) {
+    AbstractValue settings = state.reference(map.escaped());
+    Fields.write(
+        self,
+        field,
+        field.declaration().isFinal()
+                || field.declaration().initialiser().filter(code -> !code.isNull()).isPresent()
+            ? settings
+            : AbstractValue.join(settings, new AbstractValue.Null()),
+        state);
   }
 
   private boolean getsProperties(TypeSymbol type) {

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.engine.jdk;
 
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.domain.ScalarType;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.ConfigMap;
 import dev.eoslint.analyzer.engine.state.Escapes;
@@ -24,7 +25,7 @@ final class MapFactories {
 
   static AbstractValue create(Invocation invocation) {
     Optional<AbstractValue> source =
-        invocation.argument(0).filter(argument -> argument.text().isEmpty());
+        invocation.argument(0).filter(argument -> !isCapacity(argument));
     if (source.isEmpty()) {
       return made(ConfigMap.empty(), invocation);
     }
@@ -37,6 +38,12 @@ final class MapFactories {
     return made(
         invocation.isOn("java.util.TreeMap") && !copy.complete() ? copy.escaped() : copy,
         invocation);
+  }
+
+  private static boolean isCapacity(AbstractValue argument) {
+    return argument.text().isPresent()
+        || ScalarType.of(argument).isNumeric()
+        || argument.typeIfOpaque().filter(type -> type.is("int")).isPresent();
   }
 
   private static AbstractValue made(ConfigMap map, Invocation invocation) {

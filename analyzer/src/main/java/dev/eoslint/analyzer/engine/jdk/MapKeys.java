@@ -42,7 +42,16 @@ final class MapKeys {
    */
   static Optional<String> nameToPut(AbstractValue key, AbstractValue value, State state) {
     return (value.references().isEmpty() ? name(key, state) : key.text())
-        .or(() -> Optional.of(key.asValue()).filter(Value::isUnseenConstant).map(Value::display));
+        .or(() -> Optional.of(key.asValue()).flatMap(MapKeys::unseenName));
+  }
+
+  /** A prefix before such a constant gives a key of its own too. */
+  private static Optional<String> unseenName(Value key) {
+    List<Value> parts = key instanceof Value.Composite composite ? composite.parts() : List.of(key);
+    List<Value> open = parts.stream().filter(part -> part.text().isEmpty()).toList();
+    return open.size() == 1 && Value.isUnseenConstant(open.get(0))
+        ? Optional.of(parts.size() == 1 ? key.display() : PLACEHOLDER + key.display() + "}")
+        : Optional.empty();
   }
 
   /** Returns the key that has this name, as it was seen at {@code site}. */

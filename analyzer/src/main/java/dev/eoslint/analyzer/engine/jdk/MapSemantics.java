@@ -190,6 +190,7 @@ final class MapSemantics implements LibrarySemantics {
       case "putAll" -> new Effect(putAll(map, key, invocation), AbstractValue.opaque());
       case "remove" -> new Effect(remove(map, key, invocation), lookups.previous(key));
       case "forEach" -> new Effect(map, forEach(key, lookups, invocation));
+      case "size" -> new Effect(map, AbstractValue.ofType(JavaType.library("int")));
       case "clear" -> new Effect(map.emptied(), AbstractValue.opaque());
       case "get", "getProperty" -> new Effect(map, lookups.get(key, invocation.argument(1)));
       case "getOrDefault" -> new Effect(map, lookups.get(key, Optional.of(value)));
@@ -255,6 +256,10 @@ final class MapSemantics implements LibrarySemantics {
   }
 
   private static ConfigMap remove(ConfigMap map, AbstractValue key, Invocation invocation) {
+    if (Value.isUnseenConstant(key.asValue())) {
+      // As in a put, the constant of another library is none of Kafka's keys.
+      return map.without(key.asValue().display()).escaped();
+    }
     Optional<String> name = MapKeys.name(key, invocation.state());
     if (name.isEmpty()) {
       return map.overwritten();

@@ -38,6 +38,8 @@ final class ObjectSemantics implements LibrarySemantics {
       return Optional.of(
           ExternalValues.withDefault(
               invocation.argumentOrOpaque(0), invocation.argumentOrOpaque(1)));
+    } else if (invocation.calls("com.google.common.base.Preconditions", "checkNotNull")) {
+      return invocation.argument(0);
     } else if (!invocation.isOn("java.util.Objects")) {
       return Optional.empty();
     }

@@ -11,6 +11,7 @@ import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -50,6 +51,45 @@ public final class FieldChanges {
   /** Returns whether a method changes the map in {@code field} after the object has started. */
   public boolean isFilledLater(FieldSymbol field) {
     return filledLater.computeIfAbsent(field, asked -> isChangedLater(asked, Change::filled));
+  }
+
+  /**
+   * Returns the keys of the later changes of the map in {@code field}, if each is a single put in
+   * its own class.
+   */
+  public Optional<List<Expression>> laterKeys(FieldSymbol field) {
+    List<Expression.Call> writes =
+        instanceMethods(field.owner()).stream()
+            .filter(method -> !isStarting(method) && changes(method, field, Change::filled))
+            .flatMap(method -> TreeWalk.find(Expression.Call.class, method))
+            .filter(
+                call ->
+                    LibraryMethod.WRITES_MAP.has(call.name())
+                        && call.scope()
+                            .flatMap(Expression::variableName)
+                            .filter(field.declaration().name()::equals)
+                            .isPresent())
+            .toList();
+    return writes.isEmpty()
+            || isAssignedLater(field)
+            || field.declaration().modifiers().contains("protected")
+            || writes.stream().anyMatch(call -> call.arguments().size() != 2)
+        ? Optional.empty()
+        : Optional.of(writes.stream().map(call -> call.arguments().get(0)).toList());
+  }
+
+  /** Returns the only method that assigns or fills a private field after its object has started. */
+  public Optional<MethodSymbol> onlyWriterOf(FieldSymbol field) {
+    List<Method> writers =
+        instanceMethods(field.owner()).stream()
+            .filter(
+                method ->
+                    !isStarting(method)
+                        && (assigns(method, field) || changes(method, field, Change::filled)))
+            .toList();
+    return writers.size() == 1 && field.declaration().modifiers().contains("private")
+        ? Optional.of(new MethodSymbol(field.owner(), writers.get(0)))
+        : Optional.empty();
   }
 
   /** Returns whether {@code method}, of the type that declares {@code field}, gives it a value. */

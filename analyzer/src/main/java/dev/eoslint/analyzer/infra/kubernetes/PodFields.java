@@ -43,7 +43,9 @@ public final class PodFields {
   static Optional<Value> sharedHostName(ManifestView pod, String kind) {
     if (pod.text("spec.hostNetwork").filter("true"::equals).isPresent()) {
       return pod.site("spec.hostNetwork")
-          .map(site -> new Value.External(HOST_NAME, Optional.empty(), List.of(site)));
+          .map(
+              site ->
+                  new Value.External(HOST_NAME, Optional.of(Value.unknown(site)), List.of(site)));
     }
     return pod.value("spec.hostname")
         .filter(name -> !kind.equals("StatefulSet") && pod.text("spec.hostname").isPresent());

@@ -127,7 +127,13 @@ public final class Platform {
                 text.contains("Produces")
                     && text.contains("Map<")
                     && (text.contains("@Identifier") || text.contains("@Named"))
-                    && text.contains('"' + identifier + '"'));
+                    // A class that only injects these settings may produce something else.
+                    && Stream.of(text.split(";", -1))
+                        .anyMatch(
+                            declaration ->
+                                declaration.contains('"' + identifier + '"')
+                                    && (declaration.contains("Produces")
+                                        || !declaration.contains("@Inject"))));
   }
 
   /** Returns {@code quarkus.application.name}, which defaults to the name of the artifact. */

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.dialect.spring.bean;
 
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.dialect.spring.bean.BeanConditions.Match;
+import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.model.Site;
@@ -14,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds the application's own beans that never exist. That needs a Boot application whose
+ * Answers whether the code of a Spring application runs. A "no" needs a Boot application whose
  * registrations are all known, so a library or a sketch counts as running.
  */
 public final class Activation {
@@ -23,11 +24,48 @@ public final class Activation {
 
   private final ModuleContext module;
   private final BootApplications applications;
+  private final SpringBeans beans;
+  private final UnusedFactories unused;
   private final Map<TypeSymbol, Optional<String>> obstacles = new HashMap<>();
 
-  Activation(ModuleContext module, BootApplications applications) {
+  /**
+   * What never runs has no findings, and only what runs for certain can have errors that rest on
+   * that.
+   */
+  public enum Runs {
+    NO,
+    UNKNOWN,
+    YES
+  }
+
+  Activation(ModuleContext module, SpringBeans beans) {
     this.module = module;
-    this.applications = applications;
+    this.beans = beans;
+    this.applications = beans.applications();
+    this.unused = new UnusedFactories(beans);
+  }
+
+  /**
+   * Returns whether the code in {@code frame} runs. It is unknown under a condition that the
+   * configuration leaves open.
+   */
+  public Runs of(Frame frame) {
+    if (frame.entered().stream().limit(1).anyMatch(this::neverRuns)) {
+      return Runs.NO;
+    }
+    return ConditionalBeans.isOpenAround(frame, module) ? Runs.UNKNOWN : Runs.YES;
+  }
+
+  /** Returns whether neither Spring nor any code calls {@code method}. */
+  public boolean neverRuns(MethodSymbol method) {
+    return excludes(method) || unused.contains(method);
+  }
+
+  /** Returns false if it is known that Spring itself creates no object of {@code type}. */
+  public boolean mayBeBean(TypeSymbol type) {
+    return !applications.leaveOut(type)
+        || !applications.isInMainModule(type.file().path())
+        || beans.hasMakerOf(type);
   }
 
   /** Returns whether no object of {@code type} exists. */
@@ -36,7 +74,7 @@ public final class Activation {
   }
 
   /** Returns whether Spring never calls {@code method}. */
-  public boolean excludes(MethodSymbol method) {
+  boolean excludes(MethodSymbol method) {
     return (!method.declaration().isStatic() && excludes(method.owner()))
         || (method.declaration().hasAnnotation("Bean")
             && isOwn(method.owner())

@@ -11,6 +11,7 @@ import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.ir.TypeName;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.Grounds;
+import dev.eoslint.analyzer.symbols.ConstantTexts;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -124,8 +125,11 @@ public final class BeanFactory {
   /** Returns the property or bean that Spring puts into a field or parameter of {@code owner}. */
   public Optional<AbstractValue> inject(Variable variable, TypeSymbol owner, Execution at) {
     InjectionPoint point = new InjectionPoint(variable, owner);
-    return properties
-        .value(variable.annotations(), owner, at.state(), at.frame(), at.engine())
+    return settingsByName(variable, owner, at)
+        .or(
+            () ->
+                properties.value(
+                    variable.annotations(), owner, at.state(), at.frame(), at.engine()))
         .or(
             () ->
                 Providers.inject(
@@ -133,6 +137,19 @@ public final class BeanFactory {
                     owner,
                     at.state(),
                     type -> resolve(point, type, at).or(() -> ownBean(point, type, at))));
+  }
+
+  /** Old versions of Spring inject a map bean only through <code>@Value("#{name}")</code>. */
+  private Optional<AbstractValue> settingsByName(
+      Variable variable, TypeSymbol owner, Execution at) {
+    return variable.annotations().stream()
+        .filter(annotation -> annotation.simpleName().equals("Value"))
+        .flatMap(annotation -> ConstantTexts.in(annotation, owner, "value").stream())
+        .filter(text -> text.startsWith("#{") && text.endsWith("}"))
+        .findFirst()
+        .flatMap(text -> SpringBeans.unique(beans.named(text.substring(2, text.length() - 1))))
+        .filter(bean -> SETTINGS.contains(bean.type().name()))
+        .map(bean -> create(bean, at));
   }
 
   /** An annotated class is only named here, and is constructed when it is first called. */
@@ -157,7 +174,18 @@ public final class BeanFactory {
   private Optional<AbstractValue> resolve(InjectionPoint point, TypeName wanted, Execution at) {
     BeanType type = BeanType.of(wanted, point.owner());
     if (SETTINGS.contains(type.name()) && point.isExplicit()) {
-      return point.choose(beans, type).map(bean -> create(bean, at));
+      return point
+          .choose(beans, type)
+          // Properties are a map too.
+          .or(
+              () ->
+                  SpringBeans.unique(beans.named(point.variable().name()))
+                      .filter(
+                          bean ->
+                              type.name().equals("java.util.Map")
+                                  && bean.type().is("java.util.Properties")
+                                  && point.qualifier().isEmpty()))
+          .map(bean -> create(bean, at));
     } else if (makesClients(point.owner().resolve(wanted))) {
       return point
           .choose(beans, type)

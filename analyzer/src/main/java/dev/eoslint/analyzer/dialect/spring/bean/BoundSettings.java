@@ -170,12 +170,20 @@ public record BoundSettings(SpringBeans beans, Configurations configurations) {
     }
 
     private AbstractValue value(JavaType type, String name, AbstractValue before, int depth) {
-      if (type.arrayDepth() > 0 || SpringTypes.isBootProperties(type.name())) {
+      if (type.arrayDepth() > 0) {
         return AbstractValue.ofType(type);
+      } else if (SpringTypes.isBootProperties(type.name())) {
+        return state.reference(SpringTypes.boundProperties(type, name));
       } else if (LibraryName.PLAIN_PROPERTY_TYPE.matches(type.name())) {
         return scalar(name, before);
       } else if (MAPS.contains(type.name())) {
-        return state.reference(map(name));
+        return state.reference(
+            type.arguments().stream()
+                .skip(1)
+                .filter(values -> depth > 0 && isSection(values))
+                .findFirst()
+                .map(values -> sections(values, name, depth))
+                .orElseGet(() -> map(name)));
       } else if (depth > 0 && type.symbol().filter(Filling::holdsSettings).isPresent()) {
         return nested(type.symbol().get(), name, before, depth);
       }
@@ -200,6 +208,29 @@ public record BoundSettings(SpringBeans beans, Configurations configurations) {
       return AbstractValue.of(
           Value.oneOf(
               found.stream().map(each -> each.map(SpringProperty::value).orElse(unset)).toList()));
+    }
+
+    private static boolean isSection(JavaType type) {
+      return SpringTypes.isBootProperties(type.name())
+          || MAPS.contains(type.name())
+          || type.symbol().filter(Filling::holdsSettings).isPresent();
+    }
+
+    /** Returns a map with one object for each name, such as the settings of each cluster. */
+    private ConfigMap sections(JavaType values, String name, int depth) {
+      ConfigMap flat = map(name);
+      ConfigMap sections = ConfigMap.empty();
+      for (Map.Entry<String, Entry> each : flat.entries().entrySet()) {
+        String key = each.getKey().split("\\.", 2)[0];
+        if (!sections.entries().containsKey(key)) {
+          sections =
+              sections.with(
+                  key,
+                  value(values, name + "." + key, AbstractValue.opaque(), depth - 1),
+                  each.getValue().site());
+        }
+      }
+      return flat.complete() ? sections : sections.incomplete();
     }
 
     /** Entries that not every profile has are left open. */

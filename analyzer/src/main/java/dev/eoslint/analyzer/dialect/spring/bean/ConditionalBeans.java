@@ -27,7 +27,7 @@ public final class ConditionalBeans {
   }
 
   /** Returns whether there is such a condition, and the application is not known to meet it. */
-  public static boolean isOpenAround(Frame frame, ModuleContext module) {
+  static boolean isOpenAround(Frame frame, ModuleContext module) {
     BeanConditions decision = BeanConditions.ofOwnCode(module);
     // Whether another bean exists is not decided here.
     return hasConditionAround(

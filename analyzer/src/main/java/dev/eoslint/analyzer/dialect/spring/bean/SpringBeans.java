@@ -65,7 +65,7 @@ public final class SpringBeans {
     this.componentScan = new ComponentScan(module);
     BootApplications boot = new BootApplications(module);
     this.applications = boot;
-    this.activation = new Activation(module, boot);
+    this.activation = new Activation(module, this);
     this.views = new HashMap<>();
     this.declared = new Deferred<>(this::scan);
     this.isVisible = type -> !boot.leaveOut(type);
@@ -140,11 +140,8 @@ public final class SpringBeans {
                 .toList());
   }
 
-  /** Returns false if it is known that Spring creates no object of {@code type}. */
-  public boolean mayCreate(TypeSymbol type) {
-    return !applications.leaveOut(type)
-        || !applications.isInMainModule(type.file().path())
-        || beans.get().stream().anyMatch(bean -> bean.creates(type) && isDeclaredAs(bean, type));
+  boolean hasMakerOf(TypeSymbol type) {
+    return beans.get().stream().anyMatch(bean -> bean.creates(type) && isDeclaredAs(bean, type));
   }
 
   /** Returns whether a scan, an import or a bean method may make a bean of a shared class. */

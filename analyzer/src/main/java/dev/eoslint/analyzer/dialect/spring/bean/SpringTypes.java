@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.dialect.spring.bean;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.Map;
 import java.util.Optional;
@@ -79,6 +80,9 @@ public final class SpringTypes {
 
   private static final Set<String> KAFKA_AWARE = Set.of(MANAGER, AWARE_MANAGER, CHAINED_MANAGER);
 
+  /** The attribute with the prefix of {@link #boundProperties}. */
+  public static final String PREFIX_ATTRIBUTE = "property prefix";
+
   private SpringTypes() {}
 
   /** Returns whether this is the object of Boot that holds its properties, or one inside of it. */
@@ -126,5 +130,12 @@ public final class SpringTypes {
   /** Returns an object of Spring that Boot or the container provides. */
   public static LibraryObject provided(JavaType type, Map<String, AbstractValue> attributes) {
     return new LibraryObject(type, Optional.empty(), attributes);
+  }
+
+  /**
+   * Returns Boot's {@code KafkaProperties}, or a group of them, under an application's own prefix.
+   */
+  static LibraryObject boundProperties(JavaType type, String prefix) {
+    return provided(type, Map.of(PREFIX_ATTRIBUTE, AbstractValue.of(Value.known(prefix))));
   }
 }

@@ -22,7 +22,7 @@ import java.util.Set;
  *
  * <p>A library has callers that are not seen, so all its methods may run.
  */
-public final class UnusedFactories {
+final class UnusedFactories {
   /** Annotations that make no framework call a method. */
   private static final Set<String> INERT =
       Set.of(
@@ -40,13 +40,13 @@ public final class UnusedFactories {
   private final BootApplications applications;
   private final Map<MethodSymbol, Boolean> unused = new HashMap<>();
 
-  public UnusedFactories(SpringBeans beans) {
+  UnusedFactories(SpringBeans beans) {
     this.beans = beans;
     this.applications = beans.applications();
   }
 
   /** Returns whether {@code method} is such a method, or only fills a map for one. */
-  public boolean contains(MethodSymbol method) {
+  boolean contains(MethodSymbol method) {
     Boolean known = unused.get(method);
     if (known == null) {
       // Methods that call each other count as used.

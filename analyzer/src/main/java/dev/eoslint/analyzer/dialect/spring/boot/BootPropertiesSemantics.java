@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.engine.state.ConfigMap;
 import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.environment.Configurations;
+import dev.eoslint.analyzer.kafka.ClientRole;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -42,7 +43,7 @@ public final class BootPropertiesSemantics implements LibrarySemantics {
 
   @Override
   public Optional<AbstractValue> call(Invocation invocation) {
-    // An instance that the application creates or binds itself holds other properties.
+    // An instance that the application creates itself holds other properties.
     Optional<JavaType> type =
         invocation
             .receiverAs(HeapObject.LibraryObject.class)
@@ -62,9 +63,19 @@ public final class BootPropertiesSemantics implements LibrarySemantics {
     State state = invocation.state();
     if (GROUPS.contains(property)) {
       return state.reference(
-          SpringTypes.provided(JavaType.library(holder.name() + "." + property), Map.of()));
+          SpringTypes.provided(
+              JavaType.library(holder.name() + "." + property),
+              ownPrefix(invocation)
+                  .map(
+                      prefix ->
+                          Map.of(
+                              SpringTypes.PREFIX_ATTRIBUTE,
+                              AbstractValue.known(
+                                  prefix + "." + property.toLowerCase(Locale.ROOT),
+                                  invocation.site())))
+                  .orElseGet(Map::of)));
     }
-    String group = groupOf(holder);
+    String group = groupOf(holder, invocation);
     if (property.equals("Properties")) {
       return Execution.of(invocation)
           .singleton(group, () -> state.reference(freeProperties(group)));
@@ -85,10 +96,16 @@ public final class BootPropertiesSemantics implements LibrarySemantics {
   }
 
   /** Returns {@code spring.kafka.producer} for the type {@code KafkaProperties.Producer}. */
-  private static String groupOf(JavaType holder) {
-    return GROUPS.contains(holder.simpleName())
-        ? ROOT + "." + holder.simpleName().toLowerCase(Locale.ROOT)
-        : ROOT;
+  private static String groupOf(JavaType holder, Invocation call) {
+    return ownPrefix(call)
+        .orElse(
+            GROUPS.contains(holder.simpleName())
+                ? ROOT + "." + holder.simpleName().toLowerCase(Locale.ROOT)
+                : ROOT);
+  }
+
+  private static Optional<String> ownPrefix(Invocation call) {
+    return call.receiverAttribute(SpringTypes.PREFIX_ATTRIBUTE).flatMap(AbstractValue::text);
   }
 
   private ConfigMap freeProperties(String group) {
@@ -121,25 +138,42 @@ public final class BootPropertiesSemantics implements LibrarySemantics {
     if (configs.isEmpty()) {
       return Optional.empty();
     }
-    ConfigMap map = ProfileMaps.of(configs, invocation.site());
+    ClientRole role = configs.get(0).role();
+    String prefix = groupOf(holder, invocation);
+    String group = groupOnly ? prefix : prefix + "." + role.name().toLowerCase(Locale.ROOT);
+    ConfigMap map =
+        ProfileMaps.of(
+            ownPrefix(invocation).isPresent()
+                ? BootSettings.under(prefix, group, role, environment)
+                : configs,
+            invocation.site());
     if (groupOnly) {
       map = ProfileMaps.withoutCommonProperties(map);
     }
-    boolean changed =
-        setterCalled
-            || isChanged(ROOT, invocation.state())
-            || isChanged(
-                ROOT + "." + configs.get(0).role().name().toLowerCase(Locale.ROOT),
-                invocation.state());
-    return Optional.of(invocation.state().reference(changed ? map.overwritten() : map));
+    map = withChanges(withChanges(map, prefix, invocation.state()), group, invocation.state());
+    return Optional.of(invocation.state().reference(setterCalled ? map.overwritten() : map));
   }
 
-  /** {@code getProperties()} hands out the live map. */
-  private boolean isChanged(String group, State state) {
-    return state
-        .singleton(group)
-        .flatMap(id -> state.object(id, ConfigMap.class))
-        .filter(map -> !map.entries().equals(freeProperties(group).entries()))
-        .isPresent();
+  /**
+   * {@code getProperties()} hands out the live map. A key that code has changed there is unknown.
+   */
+  private ConfigMap withChanges(ConfigMap built, String group, State state) {
+    ConfigMap live =
+        state.singleton(group).flatMap(id -> state.object(id, ConfigMap.class)).orElse(null);
+    if (live == null) {
+      return built;
+    }
+    ConfigMap bound = freeProperties(group);
+    if ((bound.complete() && !live.complete())
+        || !live.entries().keySet().containsAll(bound.entries().keySet())) {
+      return built.overwritten();
+    }
+    ConfigMap changed = built;
+    for (Map.Entry<String, ConfigMap.Entry> each : live.entries().entrySet()) {
+      if (!each.getValue().equals(bound.entries().get(each.getKey()))) {
+        changed = changed.with(each.getKey(), AbstractValue.opaque(), each.getValue().site());
+      }
+    }
+    return changed;
   }
 }

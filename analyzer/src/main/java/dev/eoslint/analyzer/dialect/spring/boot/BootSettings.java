@@ -249,12 +249,47 @@ public final class BootSettings {
         && (environment.isLaunched() || !view.under("spring.kafka").isEmpty());
   }
 
+  /**
+   * Returns what {@code KafkaProperties} build that the application binds to {@code prefix}, once
+   * for each profile.
+   */
+  static List<ClientConfig> under(
+      String prefix, String group, ClientRole role, SpringEnvironment environment) {
+    Map<String, String> fields =
+        switch (role) {
+          case CONSUMER -> CONSUMER_FIELDS;
+          case PRODUCER -> PRODUCER_FIELDS;
+          default -> STREAMS_FIELDS;
+        };
+    return environment.views().stream()
+        .map(
+            view ->
+                new ClientConfig(
+                    role,
+                    settings(view, prefix + ".properties", group, fields, List.of(ISOLATION)),
+                    List.of(),
+                    List.of(),
+                    environment.complete() && !view.under(prefix).isEmpty(),
+                    view.profile(),
+                    Optional.empty()))
+        .toList();
+  }
+
   private static List<Setting> settings(
       SpringProperties view, String role, Map<String, String> fields, List<String> overwritten) {
+    return settings(view, COMMON, role, fields, overwritten);
+  }
+
+  private static List<Setting> settings(
+      SpringProperties view,
+      String common,
+      String role,
+      Map<String, String> fields,
+      List<String> overwritten) {
     List<Setting> settings = new ArrayList<>();
-    for (SpringProperty property : view.under(COMMON)) {
+    for (SpringProperty property : view.under(common)) {
       if (!overwritten.contains(property.key())) {
-        settings.add(setting(property.key(), property, COMMON + "." + property.key()));
+        settings.add(setting(property.key(), property, common + "." + property.key()));
       }
     }
     fields.forEach(

@@ -2,8 +2,9 @@ package dev.eoslint.analyzer.dialect.spring.factory;
 
 import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
+import dev.eoslint.analyzer.dialect.spring.bean.Activation;
 import dev.eoslint.analyzer.dialect.spring.bean.BootApplications;
-import dev.eoslint.analyzer.dialect.spring.bean.ConditionalBeans;
+import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.FrameworkModel;
@@ -19,8 +20,7 @@ import java.util.Set;
  * application, those of a class that no application registers, and those of beans with a profile or
  * another condition that may not hold.
  */
-public record Coexistence(BootApplications applications, ModuleContext module)
-    implements FrameworkModel {
+public record Coexistence(SpringBeans beans, ModuleContext module) implements FrameworkModel {
 
   @Override
   public void afterCall(Invocation call) {
@@ -35,9 +35,10 @@ public record Coexistence(BootApplications applications, ModuleContext module)
   }
 
   private void mark(ClientFact producer, Frame frame) {
-    if (ConditionalBeans.isOpenAround(frame, module)) {
+    if (beans.activation().of(frame) != Activation.Runs.YES) {
       producer.setCopies(new Copies.Unclear());
     }
+    BootApplications applications = beans.applications();
     // What a main method creates belongs to that program, whatever Spring registers.
     if (applications.all().isEmpty() || !producer.programs().isEmpty()) {
       return;

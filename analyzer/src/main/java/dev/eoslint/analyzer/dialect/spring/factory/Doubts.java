@@ -94,7 +94,7 @@ final class Doubts {
   }
 
   private boolean isLeftToCallers(MethodSymbol root) {
-    return !beans.mayCreate(root.owner())
+    return !beans.activation().mayBeBean(root.owner())
         || (root.declaration().annotations().isEmpty()
             && !root.declaration().isConstructor()
             && root.parameterTypes().anyMatch(type -> SpringTypes.isTemplate(type.name())));

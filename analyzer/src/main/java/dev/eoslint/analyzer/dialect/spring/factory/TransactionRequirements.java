@@ -4,7 +4,7 @@ import dev.eoslint.analyzer.config.spring.SpringProperties;
 import dev.eoslint.analyzer.config.spring.SpringProperty;
 import dev.eoslint.analyzer.dialect.inject.Execution;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
-import dev.eoslint.analyzer.dialect.spring.bean.ConditionalBeans;
+import dev.eoslint.analyzer.dialect.spring.bean.Activation;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.dialect.spring.boot.BootSettings;
@@ -170,7 +170,6 @@ public final class TransactionRequirements implements CallObserver {
       if ((factories.isNonTransactional(use.factory()) || profile.isPresent())
           && !isOptional(use)
           && !isConditional(use.factory())
-          && !ConditionalBeans.isOpenAround(use.frame(), module)
           && !guards.mayDecideOn(use.frame(), "isTransactional", "transactionCapable")) {
         // A use without doubt takes the place of an earlier one with doubt.
         firstByFactory.merge(
@@ -178,11 +177,20 @@ public final class TransactionRequirements implements CallObserver {
             withoutPrefix(
                 use,
                 profile,
-                doubts.aboutTemplate(use.frame()).or(() -> doubt.apply(use.factory()))),
+                doubts
+                    .aboutTemplate(use.frame())
+                    .or(() -> aboutConditions(use))
+                    .or(() -> doubt.apply(use.factory()))),
             (first, next) -> first.doubt().isPresent() && next.doubt().isEmpty() ? next : first);
       }
     }
     firstByFactory.values().forEach(facts::addHazard);
+  }
+
+  /** What switches a bean on may well set the prefix too. */
+  private Optional<String> aboutConditions(Use use) {
+    return Optional.of("This assumes that the bean is switched on without a prefix.")
+        .filter(any -> beans.activation().of(use.frame()) != Activation.Runs.YES);
   }
 
   /**

@@ -1,0 +1,172 @@
+package dev.eoslint.analyzer.dialect.settings;
+
+import dev.eoslint.analyzer.config.ClientFileRoles;
+import dev.eoslint.analyzer.config.Stages;
+import dev.eoslint.analyzer.dialect.spi.ModuleContext;
+import dev.eoslint.analyzer.dialect.spi.TextParser;
+import dev.eoslint.analyzer.engine.query.Reporting;
+import dev.eoslint.analyzer.environment.VariableSearch;
+import dev.eoslint.analyzer.facts.ConfigView;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.TreeWalk;
+import dev.eoslint.analyzer.model.Setting;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.Value;
+import dev.eoslint.analyzer.source.SourceFile;
+import dev.eoslint.analyzer.symbols.ConstantTexts;
+import dev.eoslint.analyzer.symbols.JavaProject;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Finds all that an application says under one of Kafka's keys, in code and files, without
+ * following any flow.
+ */
+@TextParser
+final class Definitions {
+  private final ModuleContext module;
+  private final Map<String, List<Setting>> known = new HashMap<>();
+
+  Definitions(ModuleContext module) {
+    this.module = module;
+  }
+
+  /**
+   * Returns them in a fixed order. A mention that cannot be read is a definition with an unknown
+   * value.
+   */
+  List<Setting> of(String key) {
+    return known.computeIfAbsent(
+        key,
+        any ->
+            Stream.concat(inFiles(key), inCode(key))
+                .distinct()
+                .sorted(Comparator.comparing(Setting::site))
+                .toList());
+  }
+
+  private Stream<Setting> inFiles(String key) {
+    Pattern anySpelling = Pattern.compile("(?i)" + key.replace(".", "[._-]?") + "(?![a-z.])");
+    VariableSearch search = new VariableSearch(module.configurations());
+    List<Setting> read =
+        search
+            .entriesEndingIn(key)
+            .filter(entry -> !ClientFileRoles.isOfFramework(entry.key()))
+            .map(
+                entry ->
+                    new Setting(
+                        key, ConfigView.setting(entry).value(), entry.site(), entry.key(), false))
+            .toList();
+    return Stream.concat(
+        read.stream(),
+        search
+            .filesWith(anySpelling)
+            .filter(
+                file ->
+                    !Stages.isForDevelopment(file)
+                        && read.stream().noneMatch(each -> each.site().file().equals(file)))
+            .map(file -> unknown(key, Site.startOf(file))));
+  }
+
+  private Stream<Setting> inCode(String key) {
+    JavaProject project = module.project();
+    List<SourceFile> naming =
+        Stream.of(key, constantOf(key))
+            .flatMap(word -> project.filesContaining(word).stream())
+            .filter(file -> !file.isInLibrary())
+            .distinct()
+            .toList();
+    Stream<SourceFile> usingConstants =
+        typesIn(naming.stream())
+            .flatMap(
+                type ->
+                    type.declaration().fields().stream()
+                        .filter(
+                            field ->
+                                field
+                                    .initialiser()
+                                    .filter(value -> spells(key, value, type))
+                                    .isPresent())
+                        .flatMap(field -> project.filesContaining(field.name()).stream()));
+    return typesIn(
+            Stream.concat(naming.stream(), usingConstants)
+                .filter(file -> !file.isInLibrary())
+                .distinct())
+        .flatMap(
+            type ->
+                TreeWalk.find(Expression.class, type.declaration())
+                    .flatMap(code -> inExpression(key, code, type)));
+  }
+
+  private Stream<TypeSymbol> typesIn(Stream<SourceFile> files) {
+    return files.flatMap(file -> module.project().typesIn(file).stream());
+  }
+
+  /** A value follows its key, in {@code put}, {@code Map.of} and a lookup with a default alike. */
+  private Stream<Setting> inExpression(String key, Expression code, TypeSymbol in) {
+    if (code instanceof Expression.Literal text
+        && (text.text().contains(key + "=") || text.text().contains(key + ":"))) {
+      return Stream.of(unknown(key, code.site()));
+    }
+    List<Expression> parts = operandsOf(code);
+    return IntStream.range(1, parts.size())
+        .filter(index -> spells(key, parts.get(index - 1), in))
+        .mapToObj(index -> valued(key, parts.get(index), code.site(), in));
+  }
+
+  private static List<Expression> operandsOf(Expression code) {
+    if (code instanceof Expression.Call call) {
+      return Reporting.isReport(call.name()) ? List.of() : call.arguments();
+    } else if (code instanceof Expression.Creation made) {
+      return made.arguments();
+    }
+    return code instanceof Expression.ArrayCreation array ? array.elements() : List.of();
+  }
+
+  /**
+   * In {@code put(key, settings.get("relay.commit"))}, the code itself says which property has the
+   * value.
+   */
+  private Setting valued(String key, Expression value, Site site, TypeSymbol in) {
+    if (value instanceof Expression.Literal literal) {
+      return new Setting(
+          key, Value.known(literal.text(), value.site()).seenAt(site), site, key, false);
+    }
+    Optional<String> property =
+        value instanceof Expression.Call lookup && lookup.name().startsWith("get")
+            ? lookup.arguments().stream()
+                .findFirst()
+                .flatMap(
+                    name -> spells(key, name, in) ? Optional.of(key) : ConstantTexts.of(name, in))
+            : Optional.empty();
+    return property
+        .flatMap(name -> new VariableSearch(module.configurations()).onlyEntry(name))
+        .map(
+            entry ->
+                new Setting(
+                    key, ConfigView.setting(entry).value(), entry.site(), entry.key(), false))
+        .orElseGet(() -> unknown(key, site));
+  }
+
+  private static boolean spells(String key, Expression code, TypeSymbol in) {
+    return ConstantTexts.of(code, in)
+        .map(key::equals)
+        .orElseGet(() -> code.lastName().filter(constantOf(key)::equals).isPresent());
+  }
+
+  private static String constantOf(String key) {
+    return key.toUpperCase(Locale.ROOT).replace('.', '_') + "_CONFIG";
+  }
+
+  private static Setting unknown(String key, Site site) {
+    return new Setting(key, Value.unknown(site), site, key, false);
+  }
+}

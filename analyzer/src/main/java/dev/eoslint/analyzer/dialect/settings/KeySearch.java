@@ -1,0 +1,164 @@
+package dev.eoslint.analyzer.dialect.settings;
+
+import dev.eoslint.analyzer.dialect.spi.ModuleContext;
+import dev.eoslint.analyzer.environment.Configurations;
+import dev.eoslint.analyzer.environment.VariableSearch;
+import dev.eoslint.analyzer.facts.ClientFact;
+import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.kafka.ClientRole;
+import dev.eoslint.analyzer.model.AssumedSettings;
+import dev.eoslint.analyzer.model.ClientConfig;
+import dev.eoslint.analyzer.model.Setting;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.Value;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The last resort where the way of a setting to its client is lost: if all {@link Definitions} of
+ * the application agree, the client is assumed to get that value.
+ */
+final class KeySearch {
+  private static final String ISOLATION = "isolation.level";
+  private static final String AUTO_COMMIT = "enable.auto.commit";
+
+  private final ModuleContext module;
+  private final ClientUse use;
+  private final Restatements restatements;
+  private final Definitions definitions;
+
+  KeySearch(ModuleContext module, ClientUse use, Restatements restatements) {
+    this.module = module;
+    this.use = use;
+    this.restatements = restatements;
+    this.definitions = new Definitions(module);
+  }
+
+  /**
+   * Makes that assumption for the producers, and for the consumers other than those created at
+   * {@code paired}.
+   */
+  void assumeBeside(Set<Site> paired) {
+    FactCollector facts = module.facts();
+    for (ClientFact consumer : facts.consumers()) {
+      if (use.users().containsKey(consumer.creation()) && !paired.contains(consumer.creation())) {
+        assume(consumer, AUTO_COMMIT, "true");
+        assume(consumer, ISOLATION, "read_uncommitted");
+      }
+    }
+    if (!facts.scopes().isEmpty()
+        && !use.producers().isEmpty()
+        && facts.producers().stream()
+            .allMatch(producer -> isLost(producer, UnusedSettings.TRANSACTIONAL_ID))) {
+      assumeId();
+    }
+  }
+
+  private void assume(ClientFact consumer, String key, String byDefault) {
+    if (!isLost(consumer, key) || !keepsItsSettings()) {
+      return;
+    }
+    List<Setting> all = definitions.of(key);
+    if (!all.stream()
+            .allMatch(
+                each ->
+                    each.value().textByDefault().filter(byDefault::equalsIgnoreCase).isPresent())
+        || (key.equals(ISOLATION) && asksForCommittedRecords())
+        || restatements.hasBuilderStepFor(key)) {
+      return;
+    }
+    ClientConfig own = consumer.configs().get(0);
+    List<Setting> stray = all.stream().filter(this::isStray).toList();
+    // Without a sign that the repository has this consumer's settings, they come from elsewhere.
+    if (stray.isEmpty()
+        && !own.mentions(key)
+        && (MergedSettings.areOwnWithOverrides(own)
+            || definitions.of(UnusedSettings.GROUP_ID).stream().anyMatch(this::isStray))) {
+      see(
+          consumer,
+          key,
+          new ClientFact(
+              consumer.creation(),
+              consumer.framework(),
+              List.of(own.withOnlyUnread("the code that loads the settings"))));
+    }
+    stray.forEach(setting -> see(consumer, key, alone(ClientRole.CONSUMER, setting)));
+  }
+
+  private void see(ClientFact consumer, String key, ClientFact source) {
+    module
+        .facts()
+        .see(
+            AssumedSettings.class,
+            model ->
+                new AssumedSettings(consumer.creation(), model.consumer(source), Optional.of(key)));
+  }
+
+  /** The id is the default of a property, so its finding names that assumption and is no error. */
+  private void assumeId() {
+    List<Setting> all = definitions.of(UnusedSettings.TRANSACTIONAL_ID);
+    if (keepsItsSettings()
+        && !restatements.hasBuilderStepFor(UnusedSettings.TRANSACTIONAL_ID)
+        && !module.project().mentions("setTransactionIdPrefix")
+        && all.stream().allMatch(id -> id.value().text().isPresent())) {
+      all.stream()
+          .filter(UnusedSettings::isTransactionalId)
+          .filter(this::isStray)
+          .map(
+              id ->
+                  new Setting(
+                      id.key(),
+                      new Value.External(
+                          id.spelling(), Optional.of(id.value()), id.value().origins()),
+                      id.site(),
+                      id.spelling(),
+                      false))
+          .forEach(id -> module.facts().addProducer(alone(ClientRole.PRODUCER, id)));
+    }
+  }
+
+  private static ClientFact alone(ClientRole role, Setting setting) {
+    ClientConfig config = ClientConfig.unknown(role).withSettings(List.of(setting));
+    return new UnusedSettings(setting.site(), config, false).client();
+  }
+
+  private boolean isStray(Setting definition) {
+    return definition.value().textByDefault().isPresent()
+        && !use.origins().contains(definition.site());
+  }
+
+  /** A framework that has names of its own for the keys reads no file with Kafka's. */
+  private static boolean isLost(ClientFact client, String key) {
+    return client.configs().stream()
+        .allMatch(
+            config ->
+                config.naming().isEmpty()
+                    && config
+                        .lastSetting(key)
+                        .map(
+                            setting ->
+                                setting.value() instanceof Value.Unknown
+                                    || (config.role() == ClientRole.CONSUMER
+                                        && setting.value() instanceof Value.External variable
+                                        && variable.defaultValue().isEmpty()))
+                        .orElse(!config.complete() && config.unreadSource().isEmpty()));
+  }
+
+  /**
+   * Returns false for a library, which its callers configure, and for the client of a config
+   * server.
+   */
+  private boolean keepsItsSettings() {
+    Configurations configurations = module.configurations();
+    return module.project().mentions("void main", "SpringBootApplication", "ApplicationScoped")
+        && configurations.springEnvironment().complete()
+        && !configurations.hasUnreadPropertySources();
+  }
+
+  /** The value may stand under a key of the application's own. A database has such a level too. */
+  private boolean asksForCommittedRecords() {
+    return module.project().mentions("read_committed", "IsolationLevel.READ_COMMITTED")
+        || new VariableSearch(module.configurations()).maybeSet("read_committed");
+  }
+}
