@@ -119,7 +119,20 @@ final class Definitions {
     List<Expression> parts = operandsOf(code);
     return IntStream.range(1, parts.size())
         .filter(index -> spells(key, parts.get(index - 1), in))
+        .filter(index -> !isGetterOf(key, parts.get(index)))
         .mapToObj(index -> valued(key, parts.get(index), code.site(), in));
+  }
+
+  /**
+   * A class that is bound to a file hands on the file's value with {@code getIsolationLevel()}, and
+   * defines none.
+   */
+  private static boolean isGetterOf(String key, Expression value) {
+    return value instanceof Expression.Call call
+        && call.arguments().isEmpty()
+        && call.name()
+            .replaceFirst("^(?:get|is)(?=[A-Z])", "")
+            .equalsIgnoreCase(key.replace(".", ""));
   }
 
   private static List<Expression> operandsOf(Expression code) {
