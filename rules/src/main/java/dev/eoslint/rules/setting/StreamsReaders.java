@@ -1,5 +1,6 @@
 package dev.eoslint.rules.setting;
 
+import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Consumer;
 import dev.eoslint.analyzer.model.Copies;
 import dev.eoslint.analyzer.model.Flow;
@@ -36,6 +37,9 @@ public final class StreamsReaders {
                   new Reader(
                       consumerOf(streams, flow, application),
                       runners.stream().allMatch(other -> other.configs().equals(streams.configs()))
+                          && streams.configs().stream()
+                              .allMatch(
+                                  config -> isRead(config) || config.mentions(Keys.ISOLATION_LEVEL))
                           && isAtLeastOnce(streams, application))));
     }
     return readers;
@@ -54,6 +58,10 @@ public final class StreamsReaders {
     return tuned.isEmpty()
         ? reached.stream().filter(streams -> streams.module().equals(topology.module())).toList()
         : tuned;
+  }
+
+  private static boolean isRead(ClientConfig config) {
+    return config.complete() || config.unreadSource().isPresent();
   }
 
   private static List<Site> placesOf(StreamsApplication streams) {
@@ -84,6 +92,11 @@ public final class StreamsReaders {
                 config ->
                     ProcessingGuarantee.of(config, streams, application)
                         != ProcessingGuarantee.EXACTLY_ONCE)
+            .map(
+                config ->
+                    isRead(config)
+                        ? config
+                        : config.withOnlyUnread("the code that loads the settings"))
             .map(
                 config ->
                     StreamsClientKind.MAIN_CONSUMER.reached(

@@ -56,11 +56,18 @@ final class BoundFiles {
   }
 
   /**
-   * Siblings with the same sections, such as one for each region, are each judged as a profile is.
+   * Siblings with the same sections and clients, such as one for each region, are each judged as a
+   * profile is.
    */
   private Optional<DataNode> anyOf(List<DataNode> roots) {
     if (roots.stream()
-            .map(root -> List.of(Folders.parent(root.site().file()), root.members().keySet()))
+            .map(
+                root ->
+                    List.of(
+                        Folders.parent(root.site().file()),
+                        root.members().keySet(),
+                        root.flat().entries().keySet().stream()
+                            .anyMatch(key -> key.endsWith("group.id"))))
             .distinct()
             .count()
         != 1) {
@@ -76,7 +83,8 @@ final class BoundFiles {
   }
 
   /**
-   * Returns the file, or the siblings, whose keys are the properties of {@code type}, as defaults.
+   * Returns the only file for production whose keys are the properties of {@code type}, as
+   * defaults.
    */
   Optional<DataNode> onlyOneFor(TypeSymbol type) {
     return matching.computeIfAbsent(type, this::search);
@@ -88,7 +96,9 @@ final class BoundFiles {
             .flatMap(file -> DataNode.rootOf(file, /* assumed= */ true).stream())
             .filter(root -> fits(root, type))
             .toList();
-    return anyOf(fitting);
+    // Files that only fit one class may be those of different programs.
+    List<DataNode> deployed = Stages.inProduction(fitting, root -> root.site().file());
+    return deployed.size() == 1 ? Optional.of(deployed.get(0)) : Optional.empty();
   }
 
   private static boolean fits(DataNode root, TypeSymbol type) {

@@ -18,10 +18,12 @@ import dev.eoslint.analyzer.symbols.JavaProject;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -35,6 +37,8 @@ final class Definitions {
   private final ModuleContext module;
   private final Map<String, List<Setting>> known = new HashMap<>();
 
+  private final Set<Setting> getters = new HashSet<>();
+
   Definitions(ModuleContext module) {
     this.module = module;
   }
@@ -44,13 +48,19 @@ final class Definitions {
    * value.
    */
   List<Setting> of(String key) {
-    return known.computeIfAbsent(
-        key,
-        any ->
-            Stream.concat(inFiles(key), inCode(key))
-                .distinct()
-                .sorted(Comparator.comparing(Setting::site))
-                .toList());
+    return known.computeIfAbsent(key, this::search);
+  }
+
+  private List<Setting> search(String key) {
+    List<Setting> all =
+        Stream.concat(inFiles(key), inCode(key))
+            .distinct()
+            .sorted(Comparator.comparing(Setting::site))
+            .toList();
+    List<Setting> stated = all.stream().filter(each -> !getters.contains(each)).toList();
+    return !stated.isEmpty() && stated.stream().noneMatch(each -> each.site().isInCode())
+        ? stated
+        : all;
   }
 
   private Stream<Setting> inFiles(String key) {
@@ -119,7 +129,6 @@ final class Definitions {
     List<Expression> parts = operandsOf(code);
     return IntStream.range(1, parts.size())
         .filter(index -> spells(key, parts.get(index - 1), in))
-        .filter(index -> !isGetterOf(key, parts.get(index)))
         .mapToObj(index -> valued(key, parts.get(index), code.site(), in));
   }
 
@@ -152,6 +161,9 @@ final class Definitions {
     if (value instanceof Expression.Literal literal) {
       return new Setting(
           key, Value.known(literal.text(), value.site()).seenAt(site), site, key, false);
+    }
+    if (isGetterOf(key, value)) {
+      getters.add(unknown(key, site));
     }
     Optional<String> property =
         value instanceof Expression.Call lookup && lookup.name().startsWith("get")

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.domain.Locals;
 import dev.eoslint.analyzer.engine.domain.Scalars;
 import dev.eoslint.analyzer.engine.exception.Exits;
+import dev.eoslint.analyzer.engine.query.FieldChanges;
 import dev.eoslint.analyzer.engine.query.StaticAssignments;
 import dev.eoslint.analyzer.engine.state.ConfigMap;
 import dev.eoslint.analyzer.engine.state.Escapes;
@@ -141,6 +142,7 @@ final class StaticFields {
             .filter(
                 map ->
                     (map.entries().isEmpty() && StaticAssignments.blocksUsing(field).isEmpty())
+                        || FieldChanges.isHandedOn(field, method -> true)
                         || !field.declaration().isFinal()
                         || interpreter.laterChanges().writes().isMutated(field))
             .ifPresent(map -> state.update(id, map.incomplete()));

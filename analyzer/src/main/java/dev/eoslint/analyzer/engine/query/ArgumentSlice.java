@@ -4,7 +4,6 @@ import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.ir.Variable;
-import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.symbols.JavaProject;
@@ -116,13 +115,22 @@ public record ArgumentSlice(MethodSymbol caller, List<Statement> statements, Exp
   private static Optional<ArgumentSlice> in(MethodSymbol caller, Expression argument) {
     Statement.Block body = caller.declaration().body().orElseThrow();
     Set<String> needed = namesIn(new Statement.ExpressionStatement(argument.site(), argument));
+    TypeSymbol owner = caller.owner();
+    Set<String> locals = variablesOf(caller).map(Variable::name).collect(Collectors.toSet());
+    Predicate<String> isField = name -> !locals.contains(name) && mapField(name, owner).isPresent();
     // The callee may read the map only after the caller has added more.
-    if (TreeWalk.find(Expression.Call.class, body)
-        .anyMatch(
-            call ->
-                call.site().compareTo(argument.site()) > 0
-                    && LibraryMethod.WRITES_MAP.has(call.name())
-                    && isOneOf(needed, call.scope()))) {
+    if (argument
+        .variableName()
+        .filter(
+            name ->
+                TreeWalk.find(Expression.class, body)
+                    .filter(code -> code.site().compareTo(argument.site()) > 0)
+                    .anyMatch(
+                        code ->
+                            Stream.concat(MapUses.writtenBy(code), MapUses.handedOnBy(code))
+                                    .anyMatch(name::equals)
+                                || (isField.test(name) && callsOwnMethod(code))))
+        .isPresent()) {
       return Optional.empty();
     }
     Set<String> texts =
@@ -131,14 +139,51 @@ public record ArgumentSlice(MethodSymbol caller, List<Statement> statements, Exp
             .map(Variable::name)
             .collect(Collectors.toSet());
     Deque<Statement> slice = new ArrayDeque<>();
-    for (Statement statement : before(argument.site(), body)) {
+    List<Statement> earlier = before(argument.site(), body);
+    earlier.forEach(statement -> addAliases(statement, argument, needed));
+    for (Statement statement : earlier) {
       if (defines(statement, needed)
-          || mayChange(statement, name -> needed.contains(name) && !texts.contains(name))) {
+          || TreeWalk.find(Expression.class, statement)
+              .anyMatch(
+                  code ->
+                      mayChange(code, owner)
+                              .anyMatch(
+                                  name ->
+                                      needed.contains(name)
+                                          && !texts.contains(name)
+                                          && (locals.contains(name)
+                                              || owner
+                                                  .field(name)
+                                                  .filter(field -> !field.declaration().isStatic())
+                                                  .isPresent()))
+                          || (callsOwnMethod(code) && needed.stream().anyMatch(isField)))) {
         slice.push(statement);
         needed.addAll(namesIn(statement));
       }
     }
-    return Optional.of(new ArgumentSlice(caller, List.copyOf(slice), argument));
+    // Any code can have filled a static map before the caller runs.
+    boolean isShared =
+        needed.stream()
+            .filter(isField)
+            .flatMap(name -> mapField(name, owner).stream())
+            .anyMatch(Variable::isStatic);
+    return isShared
+        ? Optional.empty()
+        : Optional.of(new ArgumentSlice(caller, List.copyOf(slice), argument));
+  }
+
+  private static Optional<Variable> mapField(String name, TypeSymbol owner) {
+    return owner
+        .fieldInScope(name)
+        .map(TypeSymbol.FieldSymbol::declaration)
+        .filter(
+            field ->
+                field.type().simpleName().equals("Properties")
+                    || field.type().simpleName().endsWith("Map"));
+  }
+
+  private static boolean callsOwnMethod(Expression code) {
+    return code instanceof Expression.Call && CallStack.isOnSelf(code);
   }
 
   /** Returns the statements that have run on the way to {@code place}, the last one first. */
@@ -167,30 +212,50 @@ public record ArgumentSlice(MethodSymbol caller, List<Statement> statements, Exp
         .toList();
   }
 
+  /** After {@code var helper = new Helper(props)}, a call on the helper can change the map. */
+  private static void addAliases(Statement code, Expression argument, Set<String> needed) {
+    LocalDeclarations.in(code).stream()
+        .filter(
+            local ->
+                local.initialiser().stream()
+                    .flatMap(
+                        value ->
+                            value instanceof Expression.Creation made
+                                    && !made.type().simpleName().startsWith("Kafka")
+                                ? made.arguments().stream()
+                                : Stream.of(value))
+                    .anyMatch(
+                        value ->
+                            value.variableName().isPresent()
+                                && value.variableName().equals(argument.variableName())))
+        .forEach(local -> needed.add(local.name()));
+  }
+
   private static boolean defines(Statement code, Set<String> names) {
     return LocalDeclarations.in(code).stream().map(Variable::name).anyMatch(names::contains)
         || TreeWalk.find(Expression.class, code).anyMatch(each -> isOneOf(names, each.assigned()));
   }
 
-  private static boolean mayChange(Statement code, Predicate<String> object) {
-    return TreeWalk.find(Expression.Call.class, code)
-        .flatMap(call -> Stream.concat(call.scope().stream(), call.arguments().stream()))
-        .map(
-            operand ->
-                operand instanceof Expression.MethodReference method ? method.scope() : operand)
-        .flatMap(operand -> operand.variableName().stream())
-        .anyMatch(object);
+  /** Returns the variables whose objects it can change. Kafka's clients copy their settings. */
+  private static Stream<String> mayChange(Expression code, TypeSymbol in) {
+    Stream<Expression> others = Stream.empty();
+    if (code instanceof Expression.Call call) {
+      others = call.scope().stream();
+    } else if (code instanceof Expression.Creation made
+        && !in.resolve(made.type()).name().startsWith("org.apache.kafka.")) {
+      others = made.arguments().stream();
+    }
+    return Stream.concat(
+        MapUses.handedOnBy(code), others.flatMap(each -> each.variableName().stream()));
   }
 
   private static boolean isOneOf(Set<String> names, Optional<Expression> code) {
     return code.flatMap(Expression::variableName).filter(names::contains).isPresent();
   }
 
-  /** Classes and constants start with a capital, and no statement changes them. */
   private static Set<String> namesIn(Statement code) {
     return TreeWalk.find(Expression.class, code)
         .flatMap(each -> each.variableName().stream())
-        .filter(name -> !Character.isUpperCase(name.charAt(0)))
         .collect(Collectors.toCollection(HashSet::new));
   }
 

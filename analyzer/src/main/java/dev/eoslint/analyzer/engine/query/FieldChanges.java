@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -71,6 +72,7 @@ public final class FieldChanges {
                             .isPresent())
             .toList();
     return writes.isEmpty()
+            || isHandedOn(field, method -> !method.isConstructor() && !isStarting(method))
             || isAssignedLater(field)
             || field.declaration().modifiers().contains("protected")
             || writes.stream().anyMatch(call -> call.arguments().size() != 2)
@@ -87,9 +89,24 @@ public final class FieldChanges {
                     !isStarting(method)
                         && (assigns(method, field) || changes(method, field, Change::filled)))
             .toList();
-    return writers.size() == 1 && field.declaration().modifiers().contains("private")
+    return writers.size() == 1
+            && !isHandedOn(field, method -> !method.site().equals(writers.get(0).site()))
+            && field.declaration().modifiers().contains("private")
         ? Optional.of(new MethodSymbol(field.owner(), writers.get(0)))
         : Optional.empty();
+  }
+
+  /**
+   * Returns whether some of the methods of its class pass the map in {@code field} to code that may
+   * change it.
+   */
+  public static boolean isHandedOn(FieldSymbol field, Predicate<Method> among) {
+    String name = field.declaration().name();
+    return field.owner().declaration().methods().stream()
+        .filter(among.and(method -> method.mayMention(name)))
+        .flatMap(method -> TreeWalk.find(Expression.class, method))
+        .flatMap(MapUses::handedOnBy)
+        .anyMatch(name::equals);
   }
 
   /** Returns whether {@code method}, of the type that declares {@code field}, gives it a value. */

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.config.spring.SpringProperties;
 import dev.eoslint.analyzer.config.spring.SpringProperty;
 import dev.eoslint.analyzer.dialect.inject.AnnotationValue;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.query.CalledNames;
 import dev.eoslint.analyzer.engine.state.ConfigMap;
 import dev.eoslint.analyzer.engine.state.ConfigMap.Entry;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
@@ -138,11 +139,23 @@ public record BoundSettings(SpringBeans beans, Configurations configurations) {
                     annotatedDefault(field, declaring)
                         .orElseGet(
                             () -> fields.getOrDefault(field.name(), AbstractValue.opaque())));
-            fields.put(field.name(), value(declaring.resolve(field.type()), name, before, depth));
+            JavaType type = declaring.resolve(field.type());
+            fields.put(
+                field.name(),
+                hasOwnDefaults(type, declaring)
+                    ? AbstractValue.ofType(type)
+                    : value(type, name, before, depth));
           }
         }
       }
       return new Instance(instance.type(), fields, instance.creation());
+    }
+
+    /** What a class sets on its own {@code KafkaProperties} before the binding is not followed. */
+    private static boolean hasOwnDefaults(JavaType type, TypeSymbol declaring) {
+      return SpringTypes.isBootProperties(type.name())
+          && CalledNames.in(declaring.declaration()).stream()
+              .anyMatch(name -> name.startsWith("set") || name.startsWith("put"));
     }
 
     private static Optional<AbstractValue> annotatedDefault(Variable field, TypeSymbol declaring) {
@@ -230,7 +243,8 @@ public record BoundSettings(SpringBeans beans, Configurations configurations) {
                   each.getValue().site());
         }
       }
-      return flat.complete() ? sections : sections.incomplete();
+      // A name in brackets can have dots, so a lookup that finds nothing proves nothing.
+      return sections.incomplete();
     }
 
     /** Entries that not every profile has are left open. */
