@@ -27,7 +27,10 @@ public final class BindingDialect implements Dialect {
       @Override
       public List<LibrarySemantics> semantics() {
         return List.of(
-            new MapperSemantics(files), new SettingsInterfaces(module.configurations()), options);
+            new MapperSemantics(files),
+            new ConfigNames(module.keys()),
+            new SettingsInterfaces(module.configurations()),
+            options);
       }
 
       @Override

@@ -16,6 +16,7 @@ import dev.eoslint.analyzer.engine.spi.FrameworkModel;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.source.Deferred;
+import dev.eoslint.analyzer.source.SourceTree;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -26,6 +27,18 @@ public final class SmallRyeDialect implements Dialect {
   @Override
   public Triggers triggers() {
     return Triggers.listed("smallrye");
+  }
+
+  /**
+   * A module that Quarkus builds, with channels of its own, runs even if a distribution depends on
+   * it too.
+   */
+  @Override
+  public boolean launches(SourceTree module) {
+    return Channels.mayConfigureChannels(module)
+        && module.files().stream()
+            .filter(file -> file.name().equals("pom.xml"))
+            .anyMatch(pom -> module.text(pom).content().contains("quarkus-maven-plugin"));
   }
 
   @Override

@@ -81,7 +81,8 @@ public final class Channels {
     return Optional.of(new Channels(module, wiring, module.configurations().microProfileConfig()));
   }
 
-  private static boolean mayConfigureChannels(SourceTree sources) {
+  /** Returns whether an application file seems to set up channels. */
+  public static boolean mayConfigureChannels(SourceTree sources) {
     return Stream.of(FileKind.PROPERTIES, FileKind.YAML)
         .flatMap(kind -> sources.files(kind).stream())
         .filter(file -> MicroProfileConfig.reads(file.path()))

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.dialect.inject.Execution;
 import dev.eoslint.analyzer.dialect.spring.bean.BeanType;
 import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotations;
 import dev.eoslint.analyzer.dialect.spring.bean.PostProcessors;
+import dev.eoslint.analyzer.dialect.spring.bean.ProfileRivals;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.dialect.spring.boot.BootSettings;
@@ -59,13 +60,22 @@ record ListenerContainers(
     }
   }
 
-  /** Returns the container that drives {@code listener}. */
-  Container container(Listener listener, Execution at) {
+  /** Returns the factories of which the profile chooses one for {@code listener}. */
+  List<SpringBeans.Bean> factoriesByProfile(Listener listener, Execution at) {
+    return ProfileRivals.among(
+        factoryName(listener, at).map(beans::named).orElseGet(List::of), listener.method());
+  }
+
+  /**
+   * Returns the container that drives {@code listener}, from the {@code chosen} one of those if
+   * there are any.
+   */
+  Container container(Listener listener, Optional<SpringBeans.Bean> chosen, Execution at) {
     Optional<String> name = factoryName(listener, at);
     List<SpringBeans.Bean> named =
         SpringBeans.visibleFrom(
             listener.method().owner(), name.map(beans::named).orElseGet(List::of));
-    Optional<SpringBeans.Bean> bean = SpringBeans.unique(named);
+    Optional<SpringBeans.Bean> bean = chosen.or(() -> SpringBeans.unique(named));
     boolean boots =
         named.isEmpty()
             && !beans.xml().maySetUpContainers()

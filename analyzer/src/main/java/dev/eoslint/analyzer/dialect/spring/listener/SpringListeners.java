@@ -71,24 +71,44 @@ public final class SpringListeners {
       }
       Execution at = calls.start(listener.method(), interpreter);
       ListenerContainers containers = containersAmong.apply(beans.seenBy(listener.bean()));
-      Container container = containers.container(listener, at);
-      ClientFact consumer = consumers.of(listener, container, at);
-      facts.addConsumer(consumer);
-      created.add(consumer);
-      Frame.EnclosingScope scope = scope(listener, container, consumer, at);
-      Optional<Replies.Reply> reply = new Replies(producers, consumers).of(listener, container, at);
-      FlowFact flow = deliveries.startExecution(describe(listener, container, consumer, at), at);
-      flow.note(containers.doubts(listener, container, at));
-      Optional<ScopeFact> transaction =
-          Optional.of(scope).filter(ScopeFact.class::isInstance).map(ScopeFact.class::cast);
-      reply.ifPresent(result -> Replies.state(result, transaction, flow));
-      interpreter.runRoot(listener.bean(), listener.method(), List.of(scope));
-      reply
-          .filter(result -> !result.isPlain())
-          .ifPresent(result -> facts.addToEnclosing(result.send(), at.frame().inScope(scope)));
-      if (scope instanceof PipelineFact processing && containers.isOfShareGroup(listener, at)) {
-        noteShareUses(processing);
-      }
+      List<SpringBeans.Bean> factories = containers.factoriesByProfile(listener, at);
+      run(listener, containers, factories.stream().findFirst(), at, interpreter);
+      factories.stream()
+          .skip(1)
+          .forEach(
+              other ->
+                  run(
+                      listener,
+                      containers,
+                      Optional.of(other),
+                      calls.start(listener.method(), interpreter),
+                      interpreter));
+    }
+  }
+
+  private void run(
+      Listener listener,
+      ListenerContainers containers,
+      Optional<SpringBeans.Bean> factory,
+      Execution at,
+      Interpreter interpreter) {
+    Container container = containers.container(listener, factory, at);
+    ClientFact consumer = consumers.of(listener, container, at);
+    facts.addConsumer(consumer);
+    created.add(consumer);
+    Frame.EnclosingScope scope = scope(listener, container, consumer, at);
+    Optional<Replies.Reply> reply = new Replies(producers, consumers).of(listener, container, at);
+    FlowFact flow = deliveries.startExecution(describe(listener, container, consumer, at), at);
+    flow.note(containers.doubts(listener, container, at));
+    Optional<ScopeFact> transaction =
+        Optional.of(scope).filter(ScopeFact.class::isInstance).map(ScopeFact.class::cast);
+    reply.ifPresent(result -> Replies.state(result, transaction, flow));
+    interpreter.runRoot(listener.bean(), listener.method(), List.of(scope));
+    reply
+        .filter(result -> !result.isPlain())
+        .ifPresent(result -> facts.addToEnclosing(result.send(), at.frame().inScope(scope)));
+    if (scope instanceof PipelineFact processing && containers.isOfShareGroup(listener, at)) {
+      noteShareUses(processing);
     }
   }
 
