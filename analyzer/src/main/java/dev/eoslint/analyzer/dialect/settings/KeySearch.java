@@ -78,12 +78,25 @@ final class KeySearch {
       see(
           consumer,
           key,
-          new ClientFact(
-              consumer.creation(),
-              consumer.framework(),
-              List.of(own.withOnlyUnread("the code that loads the settings"))));
+          new ClientFact(consumer.creation(), consumer.framework(), List.of(withDefaults(own))));
     }
     stray.forEach(setting -> see(consumer, key, alone(ClientRole.CONSUMER, setting)));
+  }
+
+  /**
+   * A map of which no key is known often begins in a helper for all maps, so a missing key belongs
+   * at the consumer.
+   */
+  private static ClientConfig withDefaults(ClientConfig own) {
+    return new ClientConfig(
+            own.role(),
+            own.settings(),
+            own.ignored(),
+            own.frameworkDefaults(),
+            false,
+            own.profile(),
+            own.beginning().filter(any -> !own.settings().isEmpty()))
+        .withOnlyUnread("the code that loads the settings");
   }
 
   private void see(ClientFact consumer, String key, ClientFact source) {
