@@ -17,7 +17,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -113,50 +112,19 @@ public record ArgumentSlice(MethodSymbol caller, List<Statement> statements, Exp
   }
 
   private static Optional<ArgumentSlice> in(MethodSymbol caller, Expression argument) {
+    Variables variables = new Variables(caller.owner(), variablesOf(caller).toList());
     Statement.Block body = caller.declaration().body().orElseThrow();
-    Set<String> needed = namesIn(new Statement.ExpressionStatement(argument.site(), argument));
-    TypeSymbol owner = caller.owner();
-    Set<String> locals = variablesOf(caller).map(Variable::name).collect(Collectors.toSet());
-    Predicate<String> isField = name -> !locals.contains(name) && mapField(name, owner).isPresent();
-    // The callee may read the map only after the caller has added more.
-    if (argument
-        .variableName()
-        .filter(
-            name ->
-                TreeWalk.find(Expression.class, body)
-                    .filter(code -> code.site().compareTo(argument.site()) > 0)
-                    .anyMatch(
-                        code ->
-                            Stream.concat(MapUses.writtenBy(code), MapUses.handedOnBy(code))
-                                    .anyMatch(name::equals)
-                                || (isField.test(name) && callsOwnMethod(code))))
-        .isPresent()) {
+    if (isChangedAfter(argument, body, variables)) {
       return Optional.empty();
     }
-    Set<String> texts =
-        variablesOf(caller)
-            .filter(each -> each.type().simpleName().equals("String"))
-            .map(Variable::name)
-            .collect(Collectors.toSet());
-    Deque<Statement> slice = new ArrayDeque<>();
+    Set<String> needed = namesIn(new Statement.ExpressionStatement(argument.site(), argument));
     List<Statement> earlier = before(argument.site(), body);
     earlier.forEach(statement -> addAliases(statement, argument, needed));
+    Deque<Statement> slice = new ArrayDeque<>();
     for (Statement statement : earlier) {
       if (defines(statement, needed)
           || TreeWalk.find(Expression.class, statement)
-              .anyMatch(
-                  code ->
-                      mayChange(code, owner)
-                              .anyMatch(
-                                  name ->
-                                      needed.contains(name)
-                                          && !texts.contains(name)
-                                          && (locals.contains(name)
-                                              || owner
-                                                  .field(name)
-                                                  .filter(field -> !field.declaration().isStatic())
-                                                  .isPresent()))
-                          || (callsOwnMethod(code) && needed.stream().anyMatch(isField)))) {
+              .anyMatch(code -> variables.areChangedBy(code, needed))) {
         slice.push(statement);
         needed.addAll(namesIn(statement));
       }
@@ -164,22 +132,53 @@ public record ArgumentSlice(MethodSymbol caller, List<Statement> statements, Exp
     // Any code can have filled a static map before the caller runs.
     boolean isShared =
         needed.stream()
-            .filter(isField)
-            .flatMap(name -> mapField(name, owner).stream())
+            .flatMap(name -> variables.mapField(name).stream())
             .anyMatch(Variable::isStatic);
     return isShared
         ? Optional.empty()
         : Optional.of(new ArgumentSlice(caller, List.copyOf(slice), argument));
   }
 
-  private static Optional<Variable> mapField(String name, TypeSymbol owner) {
-    return owner
-        .fieldInScope(name)
-        .map(TypeSymbol.FieldSymbol::declaration)
-        .filter(
-            field ->
-                field.type().simpleName().equals("Properties")
-                    || field.type().simpleName().endsWith("Map"));
+  /** The callee may read the map only after the caller has added more. */
+  private static boolean isChangedAfter(Expression argument, Statement body, Variables variables) {
+    String name = argument.variableName().orElse("");
+    return TreeWalk.find(Expression.class, body)
+        .filter(code -> code.site().compareTo(argument.site()) > 0)
+        .anyMatch(
+            code ->
+                Stream.concat(MapUses.writtenBy(code), MapUses.handedOnBy(code))
+                        .anyMatch(name::equals)
+                    || (callsOwnMethod(code) && variables.mapField(name).isPresent()));
+  }
+
+  /** What the names in the caller stand for. */
+  private record Variables(TypeSymbol owner, List<Variable> locals) {
+    boolean areChangedBy(Expression code, Set<String> names) {
+      return mayChange(code, owner).filter(names::contains).anyMatch(this::isMutable)
+          || (callsOwnMethod(code) && names.stream().anyMatch(name -> mapField(name).isPresent()));
+    }
+
+    Optional<Variable> mapField(String name) {
+      return owner
+          .fieldInScope(name)
+          .filter(any -> local(name).isEmpty())
+          .map(TypeSymbol.FieldSymbol::declaration)
+          .filter(
+              field ->
+                  field.type().simpleName().equals("Properties")
+                      || field.type().simpleName().endsWith("Map"));
+    }
+
+    private boolean isMutable(String name) {
+      return local(name)
+          .map(variable -> !variable.type().simpleName().equals("String"))
+          .orElseGet(
+              () -> owner.field(name).filter(field -> !field.declaration().isStatic()).isPresent());
+    }
+
+    private Optional<Variable> local(String name) {
+      return locals.stream().filter(each -> each.name().equals(name)).findFirst();
+    }
   }
 
   private static boolean callsOwnMethod(Expression code) {
