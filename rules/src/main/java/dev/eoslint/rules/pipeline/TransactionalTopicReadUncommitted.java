@@ -142,7 +142,7 @@ public final class TransactionalTopicReadUncommitted implements Rule {
                 inputs
                     .undecided(isolation.consumer())
                     .filter(any -> certain)
-                    .map(send -> undecided(isolation, send)));
+                    .map(send -> undecided(isolation, "Topology", send)));
   }
 
   private static boolean isInTransaction(Consumer consumer, KafkaApplication application) {
@@ -164,19 +164,23 @@ public final class TransactionalTopicReadUncommitted implements Rule {
   }
 
   private static Problem undecided(Isolation isolation, Action.Send send) {
+    return undecided(isolation, isolation.consumer().framework().readerNoun(), send)
+        .withIntent(
+            isolation
+                .intent()
+                .withRisk("The consumer would wait for open transactions on its topics."));
+  }
+
+  private static Problem undecided(Isolation isolation, String reader, Action.Send send) {
     boolean writeIsOpen = TopicNames.of(send.topic()).isEmpty();
     return isolation
         .possibleProblem(
-            isolation.consumer().framework().readerNoun(),
+            reader,
             writeIsOpen
                 ? "The application writes in transactions to a topic whose name is not in the sources, and this consumer may read it."
                 : "The application writes '%s' in transactions, and the sources do not show which topics this consumer reads."
                     .formatted(send.topic().display()))
         .withRelated(send.site(), "sends in a transaction")
-        .withIntent(
-            isolation
-                .intent()
-                .withRisk("The consumer would wait for open transactions on its topics."))
         .withSeverity(Severity.INFO);
   }
 

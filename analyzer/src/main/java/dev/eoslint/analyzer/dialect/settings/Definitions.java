@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.settings;
 
 import dev.eoslint.analyzer.config.ClientFileRoles;
+import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.Stages;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.dialect.spi.TextParser;
@@ -35,12 +36,15 @@ import java.util.stream.Stream;
 @TextParser
 final class Definitions {
   private final ModuleContext module;
+  private final VariableSearch search;
   private final Map<String, List<Setting>> known = new HashMap<>();
 
+  /** The puts that only hand on the value of a file, if a file has one. */
   private final Set<Setting> getters = new HashSet<>();
 
   Definitions(ModuleContext module) {
     this.module = module;
+    this.search = new VariableSearch(module.configurations());
   }
 
   /**
@@ -48,10 +52,10 @@ final class Definitions {
    * value.
    */
   List<Setting> of(String key) {
-    return known.computeIfAbsent(key, this::search);
+    return known.computeIfAbsent(key, this::collect);
   }
 
-  private List<Setting> search(String key) {
+  private List<Setting> collect(String key) {
     List<Setting> all =
         Stream.concat(inFiles(key), inCode(key))
             .distinct()
@@ -65,15 +69,13 @@ final class Definitions {
 
   private Stream<Setting> inFiles(String key) {
     Pattern anySpelling = Pattern.compile("(?i)" + key.replace(".", "[._-]?") + "(?![a-z.])");
-    VariableSearch search = new VariableSearch(module.configurations());
+
     List<Setting> read =
         search
             .entriesEndingIn(key)
+            .filter(entry -> !Stages.isForDevelopment(entry.site().file()))
             .filter(entry -> !ClientFileRoles.isOfFramework(entry.key()))
-            .map(
-                entry ->
-                    new Setting(
-                        key, ConfigView.setting(entry).value(), entry.site(), entry.key(), false))
+            .map(entry -> ofEntry(key, entry))
             .toList();
     return Stream.concat(
         read.stream(),
@@ -173,11 +175,8 @@ final class Definitions {
                     name -> spells(key, name, in) ? Optional.of(key) : ConstantTexts.of(name, in))
             : Optional.empty();
     return property
-        .flatMap(name -> new VariableSearch(module.configurations()).onlyEntry(name))
-        .map(
-            entry ->
-                new Setting(
-                    key, ConfigView.setting(entry).value(), entry.site(), entry.key(), false))
+        .flatMap(name -> search.onlyEntry(name))
+        .map(entry -> ofEntry(key, entry))
         .orElseGet(() -> unknown(key, site));
   }
 
@@ -189,6 +188,10 @@ final class Definitions {
 
   private static String constantOf(String key) {
     return key.toUpperCase(Locale.ROOT).replace('.', '_') + "_CONFIG";
+  }
+
+  private static Setting ofEntry(String key, ConfigEntry entry) {
+    return new Setting(key, ConfigView.setting(entry).value(), entry.site(), entry.key(), false);
   }
 
   private static Setting unknown(String key, Site site) {

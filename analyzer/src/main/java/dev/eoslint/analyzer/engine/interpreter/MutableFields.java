@@ -22,7 +22,6 @@ import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.ir.Variable;
-import dev.eoslint.analyzer.symbols.ConstantTexts;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -361,49 +360,11 @@ record MutableFields(
   }
 
   private void overwrite(int id, FieldSymbol field, State state) {
+    LaterPuts puts = new LaterPuts(fieldChanges, semantics);
     state
         .object(id, ConfigMap.class)
-        .ifPresent(map -> state.update(id, withLaterKeys(map, field).orElseGet(map::overwritten)));
-  }
-
-  /** A method that puts a client id into shared settings leaves their other keys alone. */
-  private Optional<ConfigMap> withLaterKeys(ConfigMap map, FieldSymbol field) {
-    Optional<List<Expression>> keys =
-        map.entries().containsKey("bootstrap.servers") && !writes.isLazy(field)
-            ? fieldChanges.laterKeys(field)
-            : Optional.empty();
-    Optional<ConfigMap> changed = keys.map(any -> map);
-    for (Expression key : keys.orElseGet(List::of)) {
-      changed =
-          changed.flatMap(
-              before ->
-                  constant(key, field.owner())
-                      .map(
-                          name ->
-                              before.with(
-                                  name,
-                                  new ConfigMap.Entry(
-                                      AbstractValue.opaque(), key.site(), name, true))));
-    }
-    return changed;
-  }
-
-  private Optional<String> constant(Expression key, TypeSymbol scope) {
-    Optional<String> own = ConstantTexts.of(key, scope);
-    return own.isEmpty() && key instanceof Expression.Select select
-        ? select
-            .scope()
-            .dottedName()
-            .flatMap(scope::resolveName)
-            .flatMap(
-                type ->
-                    semantics.stream()
-                        .flatMap(
-                            library ->
-                                library.constant(type.name(), select.name(), key.site()).stream())
-                        .findFirst())
-            .flatMap(AbstractValue::text)
-        : own;
+        .map(map -> writes.isLazy(field) ? map.overwritten() : puts.appliedTo(map, field))
+        .ifPresent(map -> state.update(id, map));
   }
 
   /** An object of a library that need not be told apart from others. */

@@ -4,7 +4,6 @@ import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.TreeWalk;
-import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
@@ -63,13 +62,7 @@ public final class FieldChanges {
         instanceMethods(field.owner()).stream()
             .filter(method -> !isStarting(method) && changes(method, field, Change::filled))
             .flatMap(method -> TreeWalk.find(Expression.Call.class, method))
-            .filter(
-                call ->
-                    LibraryMethod.WRITES_MAP.has(call.name())
-                        && call.scope()
-                            .flatMap(Expression::variableName)
-                            .filter(field.declaration().name()::equals)
-                            .isPresent())
+            .filter(call -> MapUses.writtenBy(call).anyMatch(field.declaration().name()::equals))
             .toList();
     return writes.isEmpty()
             || isHandedOn(field, method -> !method.isConstructor() && !isStarting(method))
@@ -180,8 +173,7 @@ public final class FieldChanges {
             .flatMap(assignment -> assignment.target().variableName().stream())
             .collect(Collectors.toSet()),
         CallStack.partsOf(method, Expression.Call.class)
-            .filter(call -> LibraryMethod.WRITES_MAP.has(call.name()))
-            .flatMap(call -> call.scope().flatMap(Expression::variableName).stream())
+            .flatMap(MapUses::writtenBy)
             .collect(Collectors.toSet()));
   }
 }
