@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds the modules of a tree, what they are called and which of them use which. */
 final class ModuleDiscovery {
@@ -53,14 +54,24 @@ final class ModuleDiscovery {
     }
     Map<ApplicationModule, Set<ApplicationModule>> dependencies = new HashMap<>();
     modules.forEach((root, module) -> dependencies.put(module, dependencies(root, modules)));
-    // An application in another language configures and deploys the Java libraries that it uses.
-    for (String root : ownersOf(files.ofKind(FileKind.OTHER_JVM_SOURCE))) {
+    // An application in another language, and a distribution that has only settings, configure and
+    // deploy the Java libraries that they use.
+    for (String root :
+        ownersOf(
+            Stream.concat(files.ofKind(FileKind.OTHER_JVM_SOURCE).stream(), packagedSettings())
+                .toList())) {
       if (!isAggregator(root) && !dependencies(root, modules).isEmpty()) {
         withSources.add(modules.get(root));
       }
     }
     return new Modules(
         List.copyOf(modules.values()), withSources, dependencies, Set.of(), buildFiles);
+  }
+
+  private Stream<SourceFile> packagedSettings() {
+    return CONFIGURATION.stream()
+        .flatMap(kind -> files.ofKind(kind).stream())
+        .filter(file -> file.path().contains("src/main/resources/application."));
   }
 
   /** Returns the innermost root that holds {@code folder}. */

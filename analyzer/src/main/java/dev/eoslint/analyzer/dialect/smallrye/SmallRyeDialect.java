@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.smallrye;
 
+import dev.eoslint.analyzer.config.microprofile.MicroProfileConfig;
 import dev.eoslint.analyzer.dialect.inject.ListenerCalls;
 import dev.eoslint.analyzer.dialect.smallrye.channel.Channels;
 import dev.eoslint.analyzer.dialect.smallrye.channel.Direction;
@@ -23,6 +24,8 @@ import java.util.function.Supplier;
 
 /** SmallRye Reactive Messaging with its Kafka connector, in Quarkus or without it. */
 public final class SmallRyeDialect implements Dialect {
+  private static final List<String> SIGNS_OF_SERVICE =
+      List.of("quarkus-maven-plugin", "quarkus.application.name", "quarkus.http.port");
 
   @Override
   public Triggers triggers() {
@@ -30,15 +33,16 @@ public final class SmallRyeDialect implements Dialect {
   }
 
   /**
-   * A module that Quarkus builds, with channels of its own, runs even if a distribution depends on
-   * it too.
+   * A module that Quarkus builds or names as an application, with channels of its own, runs even if
+   * a distribution depends on it too.
    */
   @Override
   public boolean launches(SourceTree module) {
     return Channels.mayConfigureChannels(module)
         && module.files().stream()
-            .filter(file -> file.name().equals("pom.xml"))
-            .anyMatch(pom -> module.text(pom).content().contains("quarkus-maven-plugin"));
+            .filter(file -> file.name().equals("pom.xml") || MicroProfileConfig.reads(file.path()))
+            .map(file -> module.text(file).content())
+            .anyMatch(text -> SIGNS_OF_SERVICE.stream().anyMatch(text::contains));
   }
 
   @Override
