@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.checker.machine.Run;
 import dev.eoslint.analyzer.checker.machine.RunEvent;
 import dev.eoslint.analyzer.checker.machine.Scenario;
 import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.model.FailureDomain;
 import dev.eoslint.analyzer.model.Site;
 import java.util.HashMap;
 import java.util.List;
@@ -36,6 +37,47 @@ final class Guards {
   /** Returns the lookup or seek that keeps a finished record from repeating {@code step}. */
   Optional<Guard> of(Step step, BranchChoices route) {
     return Optional.ofNullable(byRoute.computeIfAbsent(route, this::guardsOn).get(step));
+  }
+
+  /**
+   * Returns the call whose failure alone has repeated a guarded step: a later one, to another
+   * system than that of the mark.
+   */
+  Optional<Site> failureBeforeMark(Harm harm, Scenario scenario, Run run) {
+    History history = harm.history();
+    int end = run.events().size();
+    if (scenario.faults().size() != 1
+        || history.next(-1, History.is(RunEvent.Kind.CRASHED)) < end) {
+      return Optional.empty();
+    }
+    Optional<Step> mark = of(harm.step(), scenario.routeOf(harm.record())).flatMap(Guard::mark);
+    int done = history.first(0, end, History.is(RunEvent.Kind.DONE, harm.record(), harm.step()));
+    int failed = history.first(0, end, History.is(RunEvent.Kind.FAILED));
+    return done < 0 || failed < done
+        ? Optional.empty()
+        : Optional.ofNullable(history.at(failed).step())
+            .filter(later -> !later.equals(harm.step()) && isElsewhere(later, mark))
+            .map(Step::site);
+  }
+
+  private static boolean isElsewhere(Step later, Optional<Step> mark) {
+    if (!(later.action() instanceof Step.Access access)) {
+      return later.action() instanceof Step.Unseen unseen && unseen.command();
+    }
+    String system = systemOf(access);
+    return system.isEmpty()
+        || (mark.map(Step::action).orElse(null) instanceof Step.Access marking
+            && !systemOf(marking).equals(system));
+  }
+
+  /** Returns the kind of store that a call reaches; empty for a service. */
+  private static String systemOf(Step.Access access) {
+    Step.Write write = access.write();
+    Step.Check check = access.check();
+    String store = write != null ? write.store() : check != null ? check.store() : "";
+    return access.relational()
+        ? FailureDomain.RELATIONAL_DATABASE.name()
+        : store.substring(0, Math.max(0, store.indexOf(':')));
   }
 
   private Map<Step, Guard> guardsOn(BranchChoices route) {

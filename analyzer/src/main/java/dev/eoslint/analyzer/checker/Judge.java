@@ -151,7 +151,14 @@ final class Judge {
       }
       List<Object> key = List.of(blame.cause(), blame.site(), harm.step());
       Violation known = violations.get(key);
-      if ((known == null || (mayBeSettled(known, run) && !needsNoFault(harm, scenario)))
+      boolean needsNoCrash =
+          known != null
+              && known.cause() == Cause.MARKED_LATE
+              && !known.followsFailure()
+              && !blame.other().equals(harm.step().site());
+      if ((known == null
+              || needsNoCrash
+              || (mayBeSettled(known, run) && !needsNoFault(harm, scenario)))
           && !tellsCaller(harm, scenario, run)
           && !isLostAnyway(harm, scenario)
           && !bypassesHandler(harm, scenario, run)) {
@@ -258,7 +265,10 @@ final class Judge {
       return new Blame(Cause.RETRIES_EXHAUSTED, blame.site(), blame.other());
     } else if (blame.cause() == Cause.REDELIVERED
         && guards.of(harm.step(), scenario.routeOf(harm.record())).isPresent()) {
-      return new Blame(Cause.MARKED_LATE, blame.site(), blame.other());
+      return new Blame(
+          Cause.MARKED_LATE,
+          blame.site(),
+          guards.failureBeforeMark(harm, scenario, run).orElse(blame.other()));
     }
     return blame;
   }

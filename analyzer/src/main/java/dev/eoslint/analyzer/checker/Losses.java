@@ -244,7 +244,15 @@ final class Losses {
   /** Code behind a catch block belongs to the handler if only a failure leads to it. */
   private boolean continuesHandler(RunEvent done, History history) {
     int record = done.records();
-    int end = history.events().indexOf(done);
+    int finished = history.events().indexOf(done);
+    // A send in a transaction takes effect at the commit, after handlers that have not made it.
+    int started =
+        history.last(
+            0,
+            finished,
+            History.is(Kind.STARTED, record)
+                .and(event -> Objects.equals(event.step(), done.step())));
+    int end = started < 0 ? finished : started;
     return Integer.bitCount(record) == 1
         && !runner.expect(scenario.routeOf(record)).possible().contains(done.step())
         && history.last(0, end, History.is(Kind.HANDLED, record))

@@ -20,6 +20,14 @@ public record Violation(
     Site other,
     Optional<Site> doubt,
     Counterexample counterexample) {
+  /**
+   * Returns whether a guarded step is repeated without a crash, because the call at {@code other}
+   * fails.
+   */
+  public boolean followsFailure() {
+    return cause == Cause.MARKED_LATE && !other.equals(step.site());
+  }
+
   public boolean isOfSend() {
     return step.action() instanceof Step.Send;
   }

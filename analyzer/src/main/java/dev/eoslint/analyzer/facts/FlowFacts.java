@@ -12,15 +12,17 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Collects the flows that dialects state. */
 public final class FlowFacts {
-  private final Map<Site, Map<List<CallStep>, IdempotencyEvidence>> guards = new HashMap<>();
+  private final Map<Site, Map<List<CallStep>, Set<IdempotencyEvidence>>> guards = new HashMap<>();
 
   private final List<FlowFact> flows = new ArrayList<>();
   private final Set<String> lacking = new HashSet<>();
@@ -123,20 +125,30 @@ public final class FlowFacts {
     return List.copyOf(flows);
   }
 
-  /** Says that the search has shown {@code guard} to stop a repetition of {@code effect}. */
+  /** Says what the search has shown to stop a repetition of {@code effect}, or to let one pass. */
   public void guards(Effect effect, IdempotencyEvidence guard) {
     guards
         .computeIfAbsent(effect.site(), site -> new LinkedHashMap<>())
-        .putIfAbsent(effect.path(), guard);
+        .computeIfAbsent(effect.path(), path -> new LinkedHashSet<>())
+        .add(guard);
   }
 
-  /** Returns {@code effect} with the guard that the search has shown, if it lacks one. */
+  /** Returns {@code effect} with what the search has shown of its guards. */
   public Effect withGuard(Effect effect) {
     // The path of a pipeline's action starts at its loop, not at the entry point.
     return guards.getOrDefault(effect.site(), Map.of()).entrySet().stream()
         .filter(each -> endsWith(each.getKey(), effect.path()))
         .findFirst()
-        .map(guard -> Actions.copy(effect, List.of(guard.getValue()), effect.path()))
+        .map(
+            guard ->
+                Actions.copy(
+                    effect,
+                    Stream.concat(
+                            effect.evidence().stream().filter(IdempotencyEvidence::accepted),
+                            guard.getValue().stream())
+                        .distinct()
+                        .toList(),
+                    effect.path()))
         .orElse(effect);
   }
 

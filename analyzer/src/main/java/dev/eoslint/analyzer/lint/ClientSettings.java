@@ -24,10 +24,11 @@ final class ClientSettings {
   private static final Pattern ITEM = Pattern.compile("\\[(\\d+)](?:\\.(.*))?");
   private static final Pattern LISTED = Pattern.compile("([A-Za-z]+)\\[\\d+]");
   private static final Pattern IDENTIFIER = Pattern.compile("[\\p{L}_$][\\p{L}\\p{Nd}_$]*");
+  private static final Pattern KEY_NAME = Pattern.compile("[\\p{L}\\p{Nd}_$.-]+");
   private static final Pattern POSITION = Pattern.compile("[1-9]\\d?");
   static final List<String> METHODS = List.of("adds", "repeats", "reads", "remembers");
   private static final List<String> KEYS =
-      List.of("adds", "keyArgument", "kind", "reads", "remembers", "repeats", "type");
+      List.of("adds", "keyArgument", "keys", "kind", "reads", "remembers", "repeats", "type");
 
   private final BiConsumer<Site, String> complaints;
   private final Map<Integer, Item> items = new TreeMap<>();
@@ -36,6 +37,7 @@ final class ClientSettings {
   private static final class Item {
     private final Site site;
     private final Map<String, Set<String>> methods = new HashMap<>();
+    private final Set<String> keys = new LinkedHashSet<>();
     private Optional<String> type = Optional.empty();
     private Optional<EffectKind> kind = Optional.empty();
     private OptionalInt key = OptionalInt.empty();
@@ -85,12 +87,25 @@ final class ClientSettings {
       complain(entry.keySite(), "An effect has no setting '%s'.%s".formatted(name, hint), item);
     } else if (METHODS.contains(name)) {
       method(name, entry, item);
+    } else if (name.equals("keys")) {
+      key(entry, item);
     } else if (listed.matches()) {
       complain(entry.valueSite(), "'%s' takes a single value.".formatted(name), item);
     } else {
       single(name, entry.value(), item)
           .map(fault -> "'%s' is not %s".formatted(entry.value(), fault))
           .ifPresent(message -> complain(entry.valueSite(), message, item));
+    }
+  }
+
+  private void key(ConfigEntry entry, Item item) {
+    if (KEY_NAME.matcher(entry.value()).matches()) {
+      item.keys.add(entry.value());
+    } else {
+      complain(
+          entry.valueSite(),
+          "'%s' is not the name of a header or field.".formatted(entry.value()),
+          item);
     }
   }
 
@@ -146,7 +161,8 @@ final class ClientSettings {
                 item.methods("repeats"),
                 item.methods("reads"),
                 item.methods("remembers"),
-                item.key));
+                item.key,
+                item.keys));
       }
     }
     return clients;
@@ -156,7 +172,7 @@ final class ClientSettings {
     if (item.type.isEmpty() || item.kind.isEmpty()) {
       complaints.accept(item.site, "An effect needs 'type' and 'kind'.");
       return false;
-    } else if (item.methods.isEmpty()) {
+    } else if (item.methods.isEmpty() && item.keys.isEmpty()) {
       complaints.accept(
           item.site, "An effect needs methods: 'adds', 'repeats', 'reads' or 'remembers'.");
       return false;

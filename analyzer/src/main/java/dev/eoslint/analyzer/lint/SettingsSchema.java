@@ -85,7 +85,9 @@ public final class SettingsSchema {
                 "kind",
                 oneOf(DeclaredClient.kindWords()),
                 "keyArgument",
-                POSITIVE));
+                POSITIVE,
+                "keys",
+                either(STRING, list(STRING))));
     ClientSettings.METHODS.forEach(
         methods -> properties.put(methods, either(STRING, list(STRING))));
     return object(properties, "type", "kind");

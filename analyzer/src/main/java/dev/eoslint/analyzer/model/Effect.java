@@ -87,7 +87,7 @@ public record Effect(
     UNDECIDED
   }
 
-  /** What the judgement of a repetition rests on, or what it lacks. */
+  /** What the judgement of a repetition rests on, or what it lacks. Later releases may add more. */
   public enum Basis {
     /** The code, the schema or the settings show all that bears on it. */
     CODE,
@@ -102,6 +102,10 @@ public record Effect(
     /** The code that carries out a command is not in the sources. */
     UNKNOWN_CODE,
     /** A name or a convention suggests that a repetition is harmless, and nothing shows it. */
-    SEEMS_REPEATABLE
+    SEEMS_REPEATABLE,
+    /** Nothing shows that the call both leaves the process and adds something. */
+    UNKNOWN_EFFECT,
+    /** A duplicate check whose code is not followed may stop a retry. */
+    UNKNOWN_GUARD
   }
 }

@@ -29,7 +29,7 @@ public enum EvidenceClass {
   CONDITION,
   /** The code takes a precaution that may be enough. */
   PRECAUTION,
-  /** It is not known what the failing call does. */
+  /** It is not known what the failing or repeated call does. */
   UNKNOWN_CALL,
   /** No simulated failure confirms the harm. */
   UNCONFIRMED,

@@ -43,6 +43,15 @@ public record IdempotencyEvidence(
     REJECTING_INSERT,
     /** The write violates a unique constraint, and that is caught. */
     CAUGHT_VIOLATION,
-    OTHER
+    OTHER,
+    /**
+     * Never accepted: the call at the site can fail after the effect, and the duplicate check then
+     * lets the retry pass.
+     */
+    LATER_FAILURE,
+    /**
+     * Never accepted: a crash between the effect and the mark of its duplicate check repeats it.
+     */
+    LATE_MARK
   }
 }

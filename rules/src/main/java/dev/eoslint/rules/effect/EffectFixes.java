@@ -60,17 +60,19 @@ enum EffectFixes {
     String several = " If one %s saves several, give each its own suffix.".formatted(subject);
     return switch (effect.kind()) {
       case HTTP ->
-          "Send a key that the server deduplicates on: %s.".formatted(header(effect.call()))
+          "Send an idempotency key, which the server must honor: %s."
+                  .formatted(header(effect.call()))
               + choice;
       case REMOTE_CALL ->
           "Pass %s in the request field or metadata that the service deduplicates on.".formatted(id)
               + choice;
       case PAYMENT -> "Pass %s as the provider's idempotency key.".formatted(id) + choice;
       case ENTITY ->
-          "Set the entity's @Id to %s instead of generating it, so that save or merge overwrites the same row."
+          "Store %s in a column with a unique constraint, and save only if no row has it yet."
                   .formatted(id)
               + several
-              + choice;
+              + choice
+              + KEEP_SENDING;
       case DOCUMENT, SEARCH, OBJECT ->
           "Store it under %s, so that a retry overwrites it.".formatted(id) + several + choice;
       case SQL ->
@@ -100,6 +102,15 @@ enum EffectFixes {
                   .formatted(id)
               + choice
               + KEEP_SENDING;
+    };
+  }
+
+  /** Returns the fix for an effect whose duplicate check does not stop every retry. */
+  String besideCheck(Effect effect) {
+    return switch (effect.kind()) {
+      case MAIL, NOTIFICATION, PROCESS ->
+          "Pass an idempotency key if the receiver supports one. Otherwise make this the last call before the mark is committed, which makes duplicates rare.";
+      default -> of(effect);
     };
   }
 

@@ -3,6 +3,7 @@ package dev.eoslint.rules.effect;
 import dev.eoslint.analyzer.model.Claim;
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.FlowTrait;
 import dev.eoslint.analyzer.model.Grounds;
@@ -34,19 +35,22 @@ import java.util.stream.Stream;
     since = "0.1.0",
     severity = Severity.WARNING,
     infoIf =
-        "a database write is deduplicated only in another system, the call is not seen to run inside the transaction, or only a name suggests that a call can be repeated",
+        "a database write is deduplicated only in another system, only a crash gets a retry past a duplicate check, or only a name suggests that a call can be repeated",
     confidence = Confidence.HIGH,
     showsFailure = true,
+    evidence = {EvidenceClass.UNKNOWN_CALL, EvidenceClass.CONDITION},
     tags = {"transactions", "effects", "idempotency"})
 @Needs(FlowTrait.TRANSACTION)
 public final class ExternalEffectInTransaction implements Rule {
 
-  private static final RepeatedEffects EFFECTS =
-      new RepeatedEffects(
-          "inside a Kafka transaction", "Aborting the transaction does not undo the call");
-
-  private static final RepeatedEffects IN_CALLBACK =
-      new RepeatedEffects("in a transactional pipeline", "An abort has the record delivered again");
+  private static final TransactionalEffects EFFECTS =
+      new TransactionalEffects(
+          new RepeatedEffects(
+              "inside a Kafka transaction", "Aborting the transaction does not undo the call"));
+  private static final TransactionalEffects IN_CALLBACK =
+      new TransactionalEffects(
+          new RepeatedEffects(
+              "in a transactional pipeline", "An abort has the record delivered again"));
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
@@ -62,8 +66,8 @@ public final class ExternalEffectInTransaction implements Rule {
   }
 
   /**
-   * A stored function or the stage of a future runs at an unknown time, so no transaction is seen
-   * around it. It counts if the search has repeated its effect.
+   * A task, a stored function or the stage of a future runs at an unknown time, so no transaction
+   * is seen around it. It counts if the search has repeated its effect.
    */
   private static Stream<Problem> inCallbacks(KafkaApplication application) {
     Set<Site> judged =
@@ -93,19 +97,13 @@ public final class ExternalEffectInTransaction implements Rule {
                                 && !weakness.counterexample().isEmpty()))
         .map(Flow.SideEffect::effect)
         .filter(effect -> effect.isUnguarded() && !judged.contains(effect.site()))
-        .flatMap(effect -> IN_CALLBACK.problem(effect).stream())
-        .map(problem -> problem.withSeverity(Severity.INFO));
+        .flatMap(effect -> IN_CALLBACK.problem(effect).stream());
   }
 
   private static Optional<Problem> problem(
       Effect effect, TransactionScope transaction, KafkaApplication application) {
     EffectFixes fixes = EffectFixes.at(effect.site(), transaction, application);
-    return EFFECTS
-        .problem(effect, fixes)
-        .or(
-            () ->
-                UnprovenEffects.problem(effect, fixes)
-                    .filter(any -> !isReportedAtCommit(effect, transaction)));
+    return EFFECTS.problem(effect, fixes).filter(any -> !isReportedAtCommit(effect, transaction));
   }
 
   private static boolean isReportedAtCommit(Effect effect, TransactionScope transaction) {

@@ -1,6 +1,5 @@
 package dev.eoslint.rules.effect;
 
-import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.Effect.Basis;
 import dev.eoslint.analyzer.model.EffectKind;
@@ -44,8 +43,16 @@ public record RepeatedEffects(String where, String cause) {
   private static boolean seemsRepeatable(Effect effect) {
     return effect.kind() == EffectKind.HTTP
         && effect.evidence().isEmpty()
-        && (effect.basis() == Basis.SEEMS_REPEATABLE
-            || Guess.STATE_SETTING_CALL.matches(effect.call()));
+        && effect.basis() == Basis.SEEMS_REPEATABLE;
+  }
+
+  String message(String subject, Effect effect, String fault) {
+    return "%s%s %s %s."
+        .formatted(
+            subject,
+            BusinessCalls.above(effect).map(" for '%s'"::formatted).orElse(""),
+            where,
+            fault);
   }
 
   private Problem unguarded(Effect effect) {
@@ -66,8 +73,7 @@ public record RepeatedEffects(String where, String cause) {
             ? "%s, and %s.".formatted(cause, effect.reason())
             : "%s, and a retry cannot be told from a new event.".formatted(cause);
     return explained(
-        Problem.at(effect.site(), "%s %s %s.".formatted(subject(effect), where, fault))
-            .withWhy(why + harm),
+        Problem.at(effect.site(), message(subject(effect), effect, fault)).withWhy(why + harm),
         effect,
         effect.evidence());
   }

@@ -12,6 +12,7 @@ import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.effect.RepeatedEffects;
+import dev.eoslint.rules.effect.TransactionalEffects;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +32,11 @@ import java.util.Optional;
     infoIf =
         "the effect is a nonessential call such as an alert or a request that seems repeatable without exactly-once, or a database write is deduplicated only in another system",
     confidence = Confidence.HIGH,
-    evidence = {EvidenceClass.REPEATED_WRITE, EvidenceClass.REPEATED_REQUEST},
+    evidence = {
+      EvidenceClass.REPEATED_WRITE,
+      EvidenceClass.REPEATED_REQUEST,
+      EvidenceClass.UNKNOWN_CALL
+    },
     tags = {"streams", "effects", "idempotency"})
 @Needs(value = FlowTrait.TRANSACTION, forInfos = FlowTrait.CONSUMER)
 public final class StreamsExternalEffect implements Rule {
@@ -50,7 +55,7 @@ public final class StreamsExternalEffect implements Rule {
           .flatMap(
               effect ->
                   (exactlyOnce.isPresent()
-                          ? effects.problem(effect)
+                          ? new TransactionalEffects(effects).problem(effect)
                           : effects.problemWithoutTransaction(effect))
                       .stream())
           .map(problem -> problem.withRelated(step.entry(), "runs for each record"))

@@ -10,9 +10,7 @@ import dev.eoslint.analyzer.dialect.effect.catalogue.Receiver;
 import dev.eoslint.analyzer.dialect.effect.catalogue.RowStep;
 import dev.eoslint.analyzer.dialect.effect.http.RequestInterceptors;
 import dev.eoslint.analyzer.dialect.effect.http.RequestSteps;
-import dev.eoslint.analyzer.dialect.effect.idempotency.BodyKey;
-import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyKeys;
-import dev.eoslint.analyzer.dialect.effect.idempotency.Randomness;
+import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
 import dev.eoslint.analyzer.dialect.effect.persistence.StatementSteps;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Scalars;
@@ -20,6 +18,7 @@ import dev.eoslint.analyzer.engine.spi.Engine.Timing;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.engine.state.Sources;
+import dev.eoslint.analyzer.model.Value;
 import java.util.List;
 import java.util.Optional;
 
@@ -137,11 +136,17 @@ final class CatalogueCall {
 
   private Optional<AbstractValue> json(AbstractValue object) {
     AbstractValue content = AbstractValue.derivedFrom(Sources.of(object, invocation.state()));
-    return BodyKey.in(object, invocation.state())
-        .filter(key -> IdempotencyKeys.flaw(key.value()).isEmpty())
-        .map(key -> CallObjects.constant("{\"" + key.name() + "\":"))
-        .or(() -> Randomness.partOf(object, invocation.state()))
-        .map(start -> Scalars.concatenation(List.of(start, content)));
+    Optional<AbstractValue> changing =
+        ValueOrigins.ofContent(object, invocation.state())
+            .generator()
+            .map(
+                generator ->
+                    Scalars.concatenation(
+                        List.of(
+                            AbstractValue.of(
+                                new Value.Random(generator, List.of(invocation.site()))),
+                            content)));
+    return BodyKeys.serialized(object, changing.orElse(content), invocation).or(() -> changing);
   }
 
   /** Steps that only say something leave a builder as it is; others answer something unknown. */

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.effect;
 
+import dev.eoslint.analyzer.dialect.effect.call.CallObjects;
 import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
 import dev.eoslint.analyzer.dialect.effect.catalogue.CallRule;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
@@ -67,7 +68,7 @@ final class CatalogueCalls implements LibrarySemantics {
 
   @Override
   public Optional<AbstractValue> call(Invocation written) {
-    Invocation invocation = UntypedClients.typed(written);
+    Invocation invocation = withoutSession(UntypedClients.typed(written));
     Optional<TypeRules> rules =
         invocation
             .type()
@@ -91,6 +92,24 @@ final class CatalogueCalls implements LibrarySemantics {
             .findFirst()
             .map(step -> new Unsent(invocation, receiver, step));
     return Optional.of(result);
+  }
+
+  /** MongoDB has an overload of each method that takes a session first, and does the same. */
+  private Invocation withoutSession(Invocation call) {
+    return call.argument(0)
+            .flatMap(new CallObjects(call)::typeOf)
+            .filter(type -> catalogue.isMarked("session", type))
+            .isEmpty()
+        ? call
+        : new Invocation(
+            call.site(),
+            call.type(),
+            call.receiver(),
+            call.method(),
+            call.arguments().subList(1, call.arguments().size()),
+            call.state(),
+            call.frame(),
+            call.engine());
   }
 
   /** The latest call, if some releases of its library send the request without a further one. */

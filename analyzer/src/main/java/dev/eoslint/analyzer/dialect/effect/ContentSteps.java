@@ -5,7 +5,7 @@ import dev.eoslint.analyzer.dialect.effect.call.DocumentUpdates;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
 import dev.eoslint.analyzer.dialect.effect.call.FieldUses;
 import dev.eoslint.analyzer.dialect.effect.catalogue.RowStep;
-import dev.eoslint.analyzer.dialect.effect.idempotency.Randomness;
+import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.Value;
@@ -23,7 +23,9 @@ record ContentSteps(CallObjects objects, Draft draft) {
       case GUARDS_ONLY_AT -> guardsOnlyAt(step.text());
       case HASHED ->
           first
-              .flatMap(content -> Randomness.partOf(content, objects.invocation().state()))
+              .flatMap(
+                  content ->
+                      ValueOrigins.ofContent(content, objects.invocation().state()).generator())
               .ifPresent(any -> draft.mark(Draft.Mark.CHANGING_CONTENT));
       case FIELD -> new FieldUses(draft).select(first.flatMap(AbstractValue::text));
       case MATCHES -> uses(FieldUses.Use.MATCHED, first);
@@ -38,7 +40,24 @@ record ContentSteps(CallObjects objects, Draft draft) {
         }
       }
       case ENTRY -> entry(first, objects.argument(step, 1));
-      case OPERATORS -> WriteJudgement.operators(first, draft);
+      case OPERATORS ->
+          first
+              .flatMap(AbstractValue::text)
+              .ifPresentOrElse(new UpdateExpressions(draft)::update, draft::markUnseen);
+      case TESTS ->
+          first
+              .flatMap(AbstractValue::text)
+              .ifPresentOrElse(
+                  new UpdateExpressions(draft)::condition,
+                  () -> {
+                    new FieldUses(draft).select(Optional.empty());
+                    uses(FieldUses.Use.COMPARED, first);
+                  });
+      case UPSERTS -> {
+        if (first.filter(flag -> flag.isKnown(false)).isEmpty()) {
+          draft.mark(Draft.Mark.UPSERT);
+        }
+      }
       case ACCUMULATES -> draft.accumulates(step.text());
       case PARTS ->
           first.map(List::of).orElse(objects.invocation().arguments()).forEach(this::parts);
@@ -65,8 +84,8 @@ record ContentSteps(CallObjects objects, Draft draft) {
 
   /** A value that is new at each execution may or may not be part of the key. */
   private void mayIdentify() {
-    if (objects.invocation().arguments().stream()
-        .anyMatch(each -> Randomness.of(each).isPresent())) {
+    if (ValueOrigins.ofAll(objects.invocation().arguments(), objects.invocation().state())
+        .changesOnRetry()) {
       draft.markUnseen();
     }
   }

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.dialect.effect.call.EffectPlacement;
 import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
 import dev.eoslint.analyzer.dialect.effect.guard.StoreLog;
+import dev.eoslint.analyzer.dialect.effect.guard.StoredReads;
 import dev.eoslint.analyzer.dialect.effect.http.GeneratedClients;
 import dev.eoslint.analyzer.dialect.effect.http.InterfaceClients;
 import dev.eoslint.analyzer.dialect.effect.http.RequestInterceptors;
@@ -57,6 +58,8 @@ public final class EffectDialect implements Dialect {
             keys,
             reporter,
             new GeneratedValues(),
+            new BodyKeys(reporter),
+            new StoredReads(),
             new StoreLog(module.facts(), reporter.ledger()));
     return new DialectSession() {
       @Override

@@ -9,8 +9,10 @@ import dev.eoslint.analyzer.dialect.effect.call.StoreAccess;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Receiver;
 import dev.eoslint.analyzer.dialect.effect.catalogue.RowStep;
 import dev.eoslint.analyzer.dialect.effect.guard.Check;
-import dev.eoslint.analyzer.dialect.effect.http.HttpJudgement;
-import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
+import dev.eoslint.analyzer.dialect.effect.http.HttpRequests;
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteJudge;
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteOperation;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.model.Effect;
@@ -27,44 +29,58 @@ record EffectSteps(
     StoreAccess store) {
 
   void execute(RowStep step) {
+    StoreWrites writes = new StoreWrites(invocation, draft);
     switch (step.kind()) {
       case KIND -> kind(step.text());
       case ONCE -> draft.mark(Draft.Mark.ONLY_ONCE);
       case LATER -> outcome.waits();
       case ASKS -> store.checks(Check.Kind.LOOKUP);
-      case READS -> store.happens(Judgement.reads());
-      case REPEATS -> store.happens(Judgement.repeats());
-      case PUTS -> store.happens(WriteJudgement.puts(objects.arguments(step), draft, invocation));
+      case READS -> store.happens(WriteDescription.read());
+      case REPEATS -> store.happens(WriteDescription.set());
+      case PUTS ->
+          store.happens(
+              writes
+                  .puts(objects.arguments(step))
+                  .rewriting(store.writtenBack(objects.arguments(step))));
       case TRIMS ->
           store.happens(
-              WriteJudgement.trims(
+              StoreWrites.trims(
                   objects.argument(step, 0).flatMap(AbstractValue::text),
                   objects.argument(step, 1).flatMap(AbstractValue::text)));
-      case ADDS -> store.happens(WriteJudgement.adds(step.text(), draft, invocation));
-      case ADDS_IF -> store.happens(addsIf(step.text()));
+      case ADDS -> store.happens(writes.adds(step.text()));
+      case ADDS_IF -> store.happens(addsIf(step, writes));
       case UPDATES -> store.happens(updates(step));
-      case STORES ->
-          store.happens(WriteJudgement.stores(stored(step), draft, step.text(), invocation));
+      case STORES -> store.happens(writes.stores(WriteOperation.UPSERT, stored(step), step.text()));
+      case INSERTS ->
+          store.happens(writes.stores(WriteOperation.INSERT, stored(step), step.text()));
+      case REPLACES ->
+          store.happens(
+              DocumentUpdates.replacement(
+                  draftAt(step, 0), draftAt(step, 1), draft.has(Draft.Mark.UPSERT), invocation));
+      case REMOVES_ONE -> store.happens(DocumentUpdates.removalOfOne(draftAt(step, 0)));
       case MAY_ADD -> store.happens(mayAdd());
       default -> throw new IllegalStateException("No step of an effect: " + step.kind());
     }
   }
 
   /** Of a request that may not be sent at all, it is still known what it would do. */
-  private Judgement mayAdd() {
+  private WriteDescription mayAdd() {
     if (draft.verb().isPresent()) {
-      Judgement sent = HttpJudgement.of(draft, invocation);
-      return Judgement.undecided(
-              sent.repetition() == Effect.Repetition.ADDS_ANOTHER_EFFECT
+      WriteDescription sent = HttpRequests.describe(draft, invocation);
+      return WriteDescription.unknown(
+              WriteJudge.judge(sent).repetition() == Effect.Repetition.ADDS_ANOTHER_EFFECT
                   ? Basis.UNKNOWN_CONTENT
                   : sent.basis())
-          .keyedBy(draft.evidence(invocation));
+          .carrying(draft.keys(invocation));
     }
     OperationName name = OperationName.of(invocation.method());
     // What a callback does with the client is judged where it does it.
     boolean mild = name.asks() || name.overwrites() || objects.isGivenClosure();
-    return Judgement.undecided(mild ? Basis.SEEMS_REPEATABLE : Basis.UNKNOWN_CONTENT)
-        .keyedBy(draft.evidence(invocation));
+    return WriteDescription.unknown(
+            mild
+                ? Basis.SEEMS_REPEATABLE
+                : name.mayAdd() ? Basis.UNKNOWN_CONTENT : Basis.UNKNOWN_EFFECT)
+        .carrying(draft.keys(invocation));
   }
 
   private void kind(String word) {
@@ -75,28 +91,28 @@ record EffectSteps(
   }
 
   /** An argument that is not seen could be the one that is looked for. */
-  private Judgement addsIf(String text) {
-    String[] words = text.split(" ", 2);
+  private WriteDescription addsIf(RowStep step, StoreWrites writes) {
+    String[] words = step.text().split(" ", 2);
     boolean found =
         invocation.arguments().stream()
             .anyMatch(argument -> argument.text().filter(words[0]::equals).isPresent());
     return found && words.length > 1
-        ? WriteJudgement.adds(words[1], draft, invocation)
-        : Judgement.repeats();
+        ? writes.adds(words[1])
+        : step.operands().isEmpty() ? WriteDescription.set() : writes.puts(objects.arguments(step));
   }
 
   /** A fluent request holds both the update and the filter. */
-  private Judgement updates(RowStep step) {
-    if (step.operands().isEmpty()) {
-      return DocumentUpdates.judge(draft, draft, invocation);
-    }
-    Optional<Draft> update = objects.argument(step, 0).flatMap(objects::draftOf);
-    Optional<Draft> filter = objects.argument(step, 1).flatMap(objects::draftOf);
-    return update.isPresent() && filter.isPresent()
-        ? DocumentUpdates.judge(update.get(), filter.get(), invocation)
-        : update.flatMap(Draft::accumulation).isPresent() || update.isEmpty()
-            ? Judgement.undecided(Basis.UNKNOWN_CONTENT)
-            : Judgement.undecided(Basis.SEEMS_REPEATABLE);
+  private WriteDescription updates(RowStep step) {
+    return DocumentUpdates.describe(
+        draftAt(step, 0), draftAt(step, 1), draft.has(Draft.Mark.UPSERT), invocation);
+  }
+
+  private Draft draftAt(RowStep step, int operand) {
+    Draft unseen = Draft.empty();
+    unseen.markUnseen();
+    return step.operands().isEmpty()
+        ? draft
+        : objects.argument(step, operand).flatMap(objects::draftOf).orElse(unseen);
   }
 
   /** What is stored: an argument, or what was filled in before. */

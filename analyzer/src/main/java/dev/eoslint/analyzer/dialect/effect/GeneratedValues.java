@@ -1,22 +1,37 @@
 package dev.eoslint.analyzer.dialect.effect;
 
 import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
-import dev.eoslint.analyzer.dialect.effect.idempotency.Randomness;
+import dev.eoslint.analyzer.dialect.effect.origin.Label;
+import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.CallObserver;
 import dev.eoslint.analyzer.engine.spi.FlowTracker;
 import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.state.HeapObject;
+import dev.eoslint.analyzer.engine.state.Sharing;
+import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Value;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
- * Takes what an id generator or a clock without source returns for new in each attempt. That is a
- * guess, so it holds only while records are processed, where it can weaken a key and no more.
+ * Marks the values that are new in each attempt, or that all records of a partition share. Some of
+ * that is a guess from a name, so it holds only while records are processed, where it can weaken a
+ * key and no more.
  */
 record GeneratedValues() implements CallObserver, FlowTracker {
+  private static final String CONSUMER_RECORD = "org.apache.kafka.clients.consumer.ConsumerRecord";
+  private static final String PATTERN = "pattern of a time";
 
   @Override
   public List<FlowTracker> trackers() {
@@ -25,18 +40,102 @@ record GeneratedValues() implements CallObserver, FlowTracker {
 
   @Override
   public AbstractValue unknownResult(Invocation call, AbstractValue result) {
-    if (!result.sources().isEmpty() || !handlesRecord(call.frame())) {
+    if (call.creates("java.text.SimpleDateFormat")
+        || call.calls("java.time.format.DateTimeFormatter", "ofPattern")) {
+      return call.newObject(call.typeName(), Map.of(PATTERN, call.argumentOrOpaque(0)));
+    } else if (!handlesRecord(call.frame())) {
       return result;
     }
     String name = EffectReporter.callOf(call);
-    if (call.arguments().isEmpty() && Guess.GENERATING_CALL.matches(name)) {
-      return AbstractValue.of(
-          new Value.Random(name.replace(".<init>", "") + "()", List.of(call.site())));
+    return result.sources().isEmpty()
+            && call.arguments().isEmpty()
+            && Guess.GENERATING_CALL.matches(name)
+        ? random(name.replace(".<init>", "") + "()", call)
+        : modelledResult(call, result);
+  }
+
+  @Override
+  public AbstractValue modelledResult(Invocation call, AbstractValue result) {
+    if (!(result instanceof AbstractValue.Opaque || result instanceof AbstractValue.Scalar)
+        || !handlesRecord(call.frame())) {
+      return result;
+    } else if (call.calls(CONSUMER_RECORD, "partition") || call.calls(CONSUMER_RECORD, "topic")) {
+      AbstractValue part =
+          result instanceof AbstractValue.Opaque
+              ? new AbstractValue.Scalar(Value.unknown(call.site()), result.sources())
+              : result;
+      return Label.PARTITION.on(part, call.site(), call.method(), call.state());
+    } else if (call.typeName().startsWith("java.util.concurrent.atomic.")) {
+      return steppedField(call)
+          .map(
+              field ->
+                  Label.GENERATED.on(
+                      result, call.site(), field + "." + call.method() + "()", call.state()))
+          .orElse(result);
     }
-    return call.argument(0)
+    return result.asValue() instanceof Value.Unknown && converts(call)
+        ? ValueOrigins.union(
+                Stream.concat(
+                        call.receiver().filter(AbstractValue.Scalar.class::isInstance).stream(),
+                        call.arguments().stream())
+                    .filter(operand -> !(operand instanceof AbstractValue.Opaque))
+                    .map(operand -> ValueOrigins.ofContent(operand, call.state())))
+            .generator()
+            .map(generator -> random(generator, call).withSources(result.sources()))
+            .orElse(result)
+        : result;
+  }
+
+  @Override
+  public Set<Integer> counterRead(TypeSymbol.FieldSymbol field, State state, Frame frame) {
+    Variable counter = field.declaration();
+    return handlesRecord(frame) && (counter.isStatic() || outlivesRecord(frame, state))
+        ? Label.GENERATED.at(counter.site(), counter.name(), AbstractValue.opaque(), state)
+        : Set.of();
+  }
+
+  /**
+   * A local counter starts again in a retry, and so numbers the parts of a record in the same way.
+   */
+  private static Optional<String> steppedField(Invocation call) {
+    return Optional.of(call)
+        .filter(any -> LibraryName.ATOMIC_STEP.matches(call.method()))
+        .flatMap(any -> Syntax.receiverAt(call.site(), call.frame()))
+        .flatMap(Expression::variableName)
         .filter(
-            time -> Randomness.of(time).isPresent() && LibraryName.TIME_CONVERSION.matches(name))
-        .orElse(result);
+            name ->
+                call.state().variable(name).isEmpty()
+                    && call.frame()
+                        .type()
+                        .fieldInScope(name)
+                        .filter(
+                            field ->
+                                field.declaration().isStatic()
+                                    || outlivesRecord(call.frame(), call.state()))
+                        .isPresent());
+  }
+
+  private static boolean outlivesRecord(Frame frame, State state) {
+    return state.objects(frame.self(), HeapObject.Instance.class).stream()
+            .allMatch(self -> !self.isCreated() || self.sharing() != Sharing.NONE)
+        || frame.entered().stream().limit(1).anyMatch(root -> root.owner().equals(frame.type()));
+  }
+
+  /**
+   * A hash or an encoding of a random value is as random. A day's date is nearly always the same in
+   * a retry.
+   */
+  private static boolean converts(Invocation call) {
+    return call.receiverAttribute(PATTERN)
+        .map(
+            pattern ->
+                call.method().equals("format")
+                    && pattern.text().filter(text -> text.contains("ss")).isPresent())
+        .orElseGet(() -> LibraryName.CONVERSION.matches(EffectReporter.callOf(call)));
+  }
+
+  private static AbstractValue random(String generator, Invocation call) {
+    return AbstractValue.of(new Value.Random(generator, List.of(call.site())));
   }
 
   private static boolean handlesRecord(Frame frame) {

@@ -1,7 +1,9 @@
 package dev.eoslint.analyzer.dialect.effect;
 
 import dev.eoslint.analyzer.dialect.effect.call.CallObjects;
+import dev.eoslint.analyzer.dialect.effect.call.Declarations;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
+import dev.eoslint.analyzer.dialect.effect.call.RequestKeys;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
@@ -72,8 +74,9 @@ final class MessageBuilders implements LibrarySemantics {
     String field = method.startsWith("set") ? method.substring("set".length()) : method;
     for (AbstractValue value : invocation.arguments()) {
       draft.parameter(CallObjects.constant(field), value);
-      if (IdempotencyNames.isKeyField(field)) {
-        draft.key("the field '%s'".formatted(decapitalised(field)), value, invocation.site());
+      if (IdempotencyNames.isKeyField(field) || Declarations.at(invocation).isKeyAnywhere(field)) {
+        new RequestKeys(draft)
+            .key("the field '%s'".formatted(decapitalised(field)), value, invocation.site());
       }
     }
   }

@@ -2,7 +2,7 @@ package dev.eoslint.analyzer.dialect.effect;
 
 import dev.eoslint.analyzer.dialect.effect.call.CallObjects;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
-import dev.eoslint.analyzer.dialect.effect.idempotency.Randomness;
+import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.state.ConfigMap;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
@@ -50,12 +50,12 @@ final class StoredItems {
               .draftOf(attribute.getValue())
               .flatMap(Draft::identity)
               .orElse(attribute.getValue());
-      if (Randomness.of(value).isPresent()
-          && isKey.test(attribute.getKey().toLowerCase(Locale.ROOT))) {
+      boolean changes = ValueOrigins.of(value, objects.invocation().state()).changesOnRetry();
+      if (changes && isKey.test(attribute.getKey().toLowerCase(Locale.ROOT))) {
         draft.identity(value);
         return;
       }
-      doubtful |= declared.isEmpty() && Randomness.of(value).isPresent();
+      doubtful |= declared.isEmpty() && changes;
     }
     // An item that only passes through was keyed by whoever made it.
     boolean received = !Sources.of(item, objects.invocation().state()).isEmpty();

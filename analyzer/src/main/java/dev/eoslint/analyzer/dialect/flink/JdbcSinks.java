@@ -1,6 +1,6 @@
 package dev.eoslint.analyzer.dialect.flink;
 
-import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyKeys;
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
 import dev.eoslint.analyzer.dialect.effect.sql.SqlClassifier;
 import dev.eoslint.analyzer.dialect.effect.sql.Statement;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
@@ -43,7 +43,8 @@ final class JdbcSinks {
             ? Effect.Repetition.ADDS_OR_FAILS
             : statement.repetition();
     List<IdempotencyEvidence> guards =
-        statement.guard().map(column -> IdempotencyKeys.condition(column, site)).stream().toList();
+        statement.guard().map(column -> WriteDescription.conditionOn(column, site)).stream()
+            .toList();
     return new Effect(
         site, EffectKind.SQL, "JdbcSink.sink", repetition, statement.reason(), guards, List.of());
   }

@@ -1,6 +1,6 @@
 package dev.eoslint.analyzer.dialect.streams;
 
-import dev.eoslint.analyzer.dialect.effect.idempotency.Randomness;
+import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject;
@@ -115,7 +115,7 @@ final class ChangingValues {
                   partOf(field, state, depth - 1).ifPresent(it -> fields.put(name, it)));
     }
     return Optional.of(new Part(value.asValue(), object, fields))
-        .filter(any -> !fields.isEmpty() || Randomness.of(value).isPresent());
+        .filter(any -> !fields.isEmpty() || ValueOrigins.of(value, state).changesOnRetry());
   }
 
   private static AbstractValue copy(Part part, AbstractValue data, State state) {

@@ -146,7 +146,7 @@ record TopologyCode(StreamsFacts facts, TopologyFlows flows) {
         new Place(
             invocation,
             invocation.state().fork(),
-            invocation.frame().elsewhere().inScope(flow).inScope(processing),
+            flows.frameOfStep(invocation.frame()).inScope(flow).inScope(processing),
             changing);
     boolean seen;
     if (LibraryName.PROCESSOR_SUPPLIER_METHOD.matches(invocation.method())) {

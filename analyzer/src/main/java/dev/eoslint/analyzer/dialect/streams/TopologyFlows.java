@@ -1,7 +1,9 @@
 package dev.eoslint.analyzer.dialect.streams;
 
+import dev.eoslint.analyzer.dialect.effect.idempotency.KafkaTransactions;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.query.Reporting;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.UnfollowedCall;
@@ -24,6 +26,9 @@ import dev.eoslint.analyzer.model.SettingValue;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.StreamsHandler;
 import dev.eoslint.analyzer.model.Value;
+import dev.eoslint.analyzer.source.Deferred;
+import dev.eoslint.analyzer.source.FileKind;
+import dev.eoslint.analyzer.symbols.JavaProject;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -49,6 +54,7 @@ final class TopologyFlows {
 
   private final FactCollector facts;
   private final ModuleContext module;
+  private final Deferred<Boolean> namesExactlyOnce;
   private final Map<Build, Topology> topologies = new LinkedHashMap<>();
   private final Map<Build, List<ClientFact>> applications = new LinkedHashMap<>();
   private final Map<Build, Site> unloggedStores = new LinkedHashMap<>();
@@ -65,6 +71,7 @@ final class TopologyFlows {
 
   TopologyFlows(ModuleContext module) {
     this.module = module;
+    this.namesExactlyOnce = new Deferred<>(() -> namesExactlyOnce(module.project()));
     this.facts = module.facts();
   }
 
@@ -387,5 +394,19 @@ final class TopologyFlows {
           exactlyOnce ? Claim.Confirmation.IN_TRANSACTION : Claim.Confirmation.AWAITED,
           "Kafka Streams writes this output before it commits the input.");
     }
+  }
+
+  /** Returns the frame in which Kafka Streams runs a function that it gets in {@code builder}. */
+  Frame frameOfStep(Frame builder) {
+    return namesExactlyOnce.get()
+        ? builder.elsewhere().inScope(new KafkaTransactions.Topology())
+        : builder.elsewhere();
+  }
+
+  private static boolean namesExactlyOnce(JavaProject project) {
+    return Stream.of(FileKind.JAVA, FileKind.PROPERTIES, FileKind.YAML)
+        .flatMap(kind -> project.sources().mattering(kind).stream())
+        .map(project::contentOf)
+        .anyMatch(text -> text.contains("exactly_once") || text.contains("EXACTLY_ONCE"));
   }
 }

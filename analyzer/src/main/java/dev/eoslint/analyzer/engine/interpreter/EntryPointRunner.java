@@ -40,7 +40,17 @@ final class EntryPointRunner {
   }
 
   void run(TypeSymbol bean, MethodSymbol method, List<Frame.EnclosingScope> scopes) {
-    runGuarded(method, () -> follow(bean, method, scopes));
+    runGuarded(
+        method, () -> follow(bean, scopes.isEmpty() ? method : throughProxy(method), scopes));
+  }
+
+  /** A container calls its listener through the bean's proxy, so aspects run around it. */
+  private MethodSymbol throughProxy(MethodSymbol listener) {
+    Frame container = Frame.root(listener.owner(), Optional.empty(), AbstractValue.opaque());
+    return interpreter
+        .framework()
+        .proxyOf(listener, listener.declaration().nameSite(), container)
+        .orElse(listener);
   }
 
   void runRemaining(List<MethodSymbol> methods, Runnable beforeEach) {

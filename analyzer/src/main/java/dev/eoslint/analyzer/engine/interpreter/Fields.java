@@ -10,7 +10,6 @@ import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.engine.state.Sequences;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.typestate.Flag;
-import dev.eoslint.analyzer.model.CommonPart;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeArguments;
 import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
@@ -48,7 +47,7 @@ record Fields(
     if ((stale || value instanceof AbstractValue.Opaque)
         && owner.equals(at.frame().self())
         && laterChanges.writes().isCounter(field)) {
-      return new AbstractValue.Scalar(CommonPart.COUNTER.value(), value.sources());
+      return flowTracking.counter(field, value, at);
     }
     if (stale || (isPartlyUnknown(owner) && laterChanges.isReplaceable(field, value, at.state()))) {
       Escapes.share(value, at.state());

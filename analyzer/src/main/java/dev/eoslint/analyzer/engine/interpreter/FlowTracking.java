@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.engine.spi.FlowTracker;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.model.CommonPart;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.List;
@@ -51,6 +52,21 @@ final class FlowTracking {
       result = tracker.unknownResult(call, result);
     }
     return result;
+  }
+
+  AbstractValue modelledResult(Invocation call, AbstractValue unlabelled) {
+    AbstractValue result = unlabelled;
+    for (FlowTracker tracker : trackers) {
+      result = tracker.modelledResult(call, result);
+    }
+    return result;
+  }
+
+  /** Returns what is read from a field that all code only steps. */
+  AbstractValue counter(TypeSymbol.FieldSymbol field, AbstractValue value, ExecutionContext at) {
+    return labelled(
+        new AbstractValue.Scalar(CommonPart.COUNTER.value(), value.sources()),
+        tracker -> tracker.counterRead(field, at.state(), at.frame()));
   }
 
   AbstractValue computed(String operator, AbstractValue result, State state) {

@@ -153,7 +153,7 @@ record LibraryCalls(Interpreter interpreter) {
           interpreter.relevance().note(Relevance.Reach.LIBRARY);
         }
         interpreter.framework().afterCall(invocation);
-        return result;
+        return Optional.of(interpreter.flowTracking().modelledResult(invocation, result.get()));
       }
     }
     return Optional.empty();

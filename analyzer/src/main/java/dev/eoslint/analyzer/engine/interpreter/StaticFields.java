@@ -14,7 +14,6 @@ import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.state.StaticHolders;
 import dev.eoslint.analyzer.ir.Statement;
-import dev.eoslint.analyzer.model.CommonPart;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
@@ -63,7 +62,7 @@ final class StaticFields {
         Scalars.seenAt(
             interpreter.fields().read(holder(field, at), field, at), field.declaration().site());
     if (interpreter.laterChanges().writes().isCounter(field)) {
-      return new AbstractValue.Scalar(CommonPart.COUNTER.value(), value.sources());
+      return interpreter.flowTracking().counter(field, value, at);
     }
     if (!(value instanceof AbstractValue.Scalar)) {
       doubtIfExposed(field, value, at.state());

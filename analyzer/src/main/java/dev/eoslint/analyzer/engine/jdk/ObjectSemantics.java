@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.engine.spi.Engine.Timing;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.HeapObject;
+import dev.eoslint.analyzer.engine.state.State;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,11 +47,35 @@ final class ObjectSemantics implements LibrarySemantics {
     return switch (invocation.method()) {
       case "requireNonNull" -> invocation.argument(0);
 
+      case "requireNonNullElseGet" ->
+          Optional.of(
+              ExternalValues.withDefault(invocation.argumentOrOpaque(0), fallbackOf(invocation)));
+      case "equals" -> equality(invocation);
       case "isNull" -> invocation.argument(0).flatMap(value -> nullness(value, true, invocation));
       case "nonNull" -> invocation.argument(0).flatMap(value -> nullness(value, false, invocation));
       case "toString" -> invocation.argument(0).map(Scalars::textOf);
       default -> Optional.empty();
     };
+  }
+
+  /** The supplier only runs if a lookup has found nothing. */
+  private static AbstractValue fallbackOf(Invocation call) {
+    State found = call.state().fork();
+    call.engine().decided(call.site(), call.argumentOrOpaque(0), true, found);
+    call.engine().decided(call.site(), call.argumentOrOpaque(0), false, call.state());
+    AbstractValue fallback = call.run(call.argumentOrOpaque(1), List.of(), Timing.MAYBE);
+    call.state().joinWith(found);
+    return fallback;
+  }
+
+  /**
+   * An {@code Integer} and a {@code Long} with the same digits are not equal, so only a difference
+   * is certain.
+   */
+  private static Optional<AbstractValue> equality(Invocation call) {
+    return Scalars.equal(call.argumentOrOpaque(0), call.argumentOrOpaque(1))
+        .filter(same -> !same)
+        .map(any -> AbstractValue.known("false", call.site()));
   }
 
   /** An object from outside may be {@code null}. */

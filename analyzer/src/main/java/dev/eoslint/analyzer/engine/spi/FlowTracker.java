@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.engine.spi;
 
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.AbstractValue.Opaque;
+import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.Optional;
@@ -27,6 +28,16 @@ public interface FlowTracker {
   /** Returns the result of a call that no code and no semantics answer, labelled if need be. */
   default AbstractValue unknownResult(Invocation call, AbstractValue result) {
     return result;
+  }
+
+  /** As {@link #unknownResult}, for a call that a library model has answered. */
+  default AbstractValue modelledResult(Invocation call, AbstractValue result) {
+    return result;
+  }
+
+  /** Returns the labels of what is read from a field that all code only steps. */
+  default Set<Integer> counterRead(TypeSymbol.FieldSymbol field, State state, Frame frame) {
+    return Set.of();
   }
 
   /** Returns the labels of the result of an arithmetic operator. */

@@ -4,10 +4,10 @@ import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
 import dev.eoslint.analyzer.dialect.effect.guard.Check;
 import dev.eoslint.analyzer.dialect.effect.guard.Checks;
 import dev.eoslint.analyzer.dialect.effect.guard.Store;
-import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyKeys;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
-import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
-import dev.eoslint.analyzer.dialect.effect.persistence.SqlJudgement;
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
+import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
+import dev.eoslint.analyzer.dialect.effect.persistence.SqlWrite;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.CallObserver;
@@ -90,14 +90,19 @@ public final class CommandEffects implements CallObserver, FlowTracker {
   private void report(
       Invocation call, Collaborator target, Commands.Role role, EffectReporter reporter) {
     String name = target.describe(call.method());
-    Optional<Judgement> statement = SqlJudgement.ofArguments(call);
-    Basis basis = role == Commands.Role.COMMAND ? Basis.UNKNOWN_CODE : Basis.SEEMS_REPEATABLE;
+    Optional<WriteDescription> statement = SqlWrite.ofArguments(call);
+    Basis basis =
+        role != Commands.Role.COMMAND
+            ? Basis.SEEMS_REPEATABLE
+            : new CommandSigns(call, target).arePresent()
+                ? Basis.UNKNOWN_CODE
+                : Basis.UNKNOWN_EFFECT;
     boolean database =
         statement.isPresent() || target.guesser().occursIn(Guess.DATABASE_WORD, name);
     reporter.mayHappen(
         database ? EffectKind.SQL : EffectKind.REMOTE_CALL,
         name,
-        statement.orElseGet(() -> Judgement.undecided(basis).with(keys.of(call))),
+        statement.orElseGet(() -> WriteDescription.unknown(basis).carrying(keys.of(call))),
         call);
     reporter.ledger().addCommand(storeOf(target));
   }
@@ -108,7 +113,8 @@ public final class CommandEffects implements CallObserver, FlowTracker {
     if (target.reach() == Collaborator.Reach.DATA
         || target.staysInProcess()
         || IdempotencyNames.handlesKey(call.method())
-        || call.arguments().stream().allMatch(key -> IdempotencyKeys.flaw(key).isPresent())
+        || call.arguments().stream()
+            .allMatch(key -> ValueOrigins.of(key, call.state()).flaw().isPresent())
         || Syntax.isDropped(call.site(), call.frame())) {
       return Optional.empty();
     } else if (target.guesser().matches(Guess.CLAIMING_METHOD, call.method())

@@ -2,9 +2,10 @@ package dev.eoslint.analyzer.pipeline.call;
 
 import dev.eoslint.analyzer.dialect.effect.call.CallObjects;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
-import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyKeys;
+import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyKey;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
-import dev.eoslint.analyzer.dialect.effect.idempotency.Randomness;
+import dev.eoslint.analyzer.dialect.effect.origin.Origin;
+import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.query.ArgumentOrigins;
 import dev.eoslint.analyzer.engine.query.ArgumentOrigins.Code;
@@ -31,7 +32,7 @@ import java.util.stream.Stream;
 final class CommandKeys {
 
   /** The keys that constructors, setters and builders without source have got. */
-  private final Map<Site, List<IdempotencyEvidence>> stored = new HashMap<>();
+  private final Map<Site, List<IdempotencyKey>> stored = new HashMap<>();
 
   /** The random values that calls such as {@code IdempotencyKey.of(uuid)} have wrapped. */
   private final Map<Site, AbstractValue> random = new HashMap<>();
@@ -39,15 +40,15 @@ final class CommandKeys {
   /** Notes a call that may put a key into the object that it makes or is made on. */
   void note(Invocation call) {
     call.arguments().stream()
-        .filter(each -> Randomness.of(each).isPresent())
+        .filter(each -> ValueOrigins.of(each, call.state()).changesOnRetry())
         .forEach(each -> random.put(call.site(), each));
-    List<IdempotencyEvidence> keys = passedBy(call);
+    List<IdempotencyKey> keys = passedBy(call);
     if (!keys.isEmpty()) {
       stored.put(call.site(), keys);
     }
   }
 
-  List<IdempotencyEvidence> of(Invocation command) {
+  List<IdempotencyKey> of(Invocation command) {
     ArgumentOrigins origins = new ArgumentOrigins(command.frame());
     return Stream.concat(
             passedBy(command).stream(),
@@ -60,8 +61,8 @@ final class CommandKeys {
         .toList();
   }
 
-  private List<IdempotencyEvidence> passedBy(Invocation call) {
-    List<IdempotencyEvidence> keys = new ArrayList<>();
+  private List<IdempotencyKey> passedBy(Invocation call) {
+    List<IdempotencyKey> keys = new ArrayList<>();
     ArgumentOrigins origins = new ArgumentOrigins(call.frame());
     List<Code> written =
         origins.at(call.site()).stream().flatMap(CommandKeys::argumentsOf).toList();
@@ -74,15 +75,15 @@ final class CommandKeys {
           .ifPresent(
               name ->
                   keys.add(
-                      IdempotencyKeys.evidence(
+                      IdempotencyKey.of(
                           "the key '%s'".formatted(name),
                           wrappedRandom(code).orElse(value),
-                          call.site())));
+                          call)));
       Draft request = new CallObjects(call).draftOf(value).orElseGet(Draft::empty);
       if (request.body().isEmpty() && value.text().isEmpty()) {
         request.body(value);
       }
-      keys.addAll(request.evidence(call));
+      keys.addAll(request.keys(call));
     }
     if (written.stream()
             .flatMap(argument -> origins.partsOf(argument).stream())
@@ -91,7 +92,11 @@ final class CommandKeys {
             .containsAll(List.of("partition", "offset"))
         && keys.isEmpty()) {
       keys.add(
-          new IdempotencyEvidence(call.site(), "the partition and offset of the record", true));
+          new IdempotencyKey(
+              "the partition and offset of the record",
+              ValueOrigins.of(Origin.RECORD),
+              call.site(),
+              IdempotencyEvidence.Kind.OTHER));
     }
     return keys;
   }

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.pipeline.evidence;
 
+import dev.eoslint.analyzer.checker.Violation;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.facts.CallMeanings;
 import dev.eoslint.analyzer.facts.CallMeanings.Place;
@@ -49,6 +50,11 @@ public record Effects(FlowCode code, Search search, FlowFacts flows) {
         && effect.evidence().stream().noneMatch(IdempotencyEvidence::accepted)) {
       search
           .guardOf(event)
+          .filter(
+              check ->
+                  effect.evidence().stream()
+                      .noneMatch(
+                          rejected -> rejected.kind() == IdempotencyEvidence.Kind.DUPLICATE_CHECK))
           .ifPresent(
               check ->
                   flows.guards(
@@ -57,6 +63,12 @@ public record Effects(FlowCode code, Search search, FlowFacts flows) {
                           check,
                           "what is stored with a finished record keeps it from running again",
                           true)));
+    }
+    if (code.isTransactional()) {
+      search
+          .violationsOf(event)
+          .flatMap(each -> flawOfCheck(each).stream())
+          .forEach(flaw -> flows.guards(effect, flaw));
     }
     Effect guarded = flows.withGuard(effect);
     Grounds found =
@@ -68,6 +80,28 @@ public record Effects(FlowCode code, Search search, FlowFacts flows) {
             .and(readOnly(guarded, event));
     flow.affects(guarded, found.and(new GuardAssumptions(code, guarded, event).given(found)));
     flow.note(afterCommit(guarded, event));
+  }
+
+  /**
+   * Returns how a retry gets past a duplicate check that cannot commit together with its effect.
+   */
+  private Optional<IdempotencyEvidence> flawOfCheck(Violation repetition) {
+    if (repetition.cause() != Violation.Cause.MARKED_LATE || search.defeatsGuard(repetition)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        repetition.followsFailure() && repetition.doubt().isEmpty()
+            ? new IdempotencyEvidence(
+                repetition.other(),
+                "if '%s' fails, the duplicate check lets the retry pass"
+                    .formatted(search.nameAt(repetition.other())),
+                false,
+                IdempotencyEvidence.Kind.LATER_FAILURE)
+            : new IdempotencyEvidence(
+                repetition.site(),
+                "the duplicate check lets a retry pass until its mark is stored",
+                false,
+                IdempotencyEvidence.Kind.LATE_MARK));
   }
 
   /**

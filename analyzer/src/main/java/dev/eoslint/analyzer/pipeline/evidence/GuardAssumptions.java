@@ -87,13 +87,18 @@ record GuardAssumptions(FlowCode code, Effect effect, Event event) {
     }
     return meanings()
         .insertsWithUntracedKey()
-        .filter(insert -> restsOn(insert, List.of()))
+        .filter(
+            insert ->
+                restsOn(insert, List.of())
+                    || (insert.site().equals(effect.site())
+                        && guards().stream()
+                            .allMatch(guard -> guard.kind() == IdempotencyEvidence.Kind.KEY)))
         .map(
             insert ->
                 Grounds.open(
                     Grounds.Doubt.DUPLICATE,
                     insert.site(),
-                    "The key of this row is not seen to come from the record, so a retry may use another.",
+                    "The key of this write is not seen to come from the record, so a retry may use another.",
                     "Fill the key from the record: an event id, or topic-partition-offset."));
   }
 

@@ -253,6 +253,7 @@ public final class Search {
                                 (!effect.isUnguarded()
                                         || guardOf(event).filter(this::isSeek).isPresent())
                                     && effect.guardsElsewhere().isEmpty()
+                                    && effect.basis() != Effect.Basis.UNKNOWN_GUARD
                                     && effect.repetition() == Effect.Repetition.ADDS_ANOTHER_EFFECT)
                         .isPresent());
   }

@@ -1,7 +1,7 @@
 package dev.eoslint.analyzer.dialect.effect.call;
 
 import dev.eoslint.analyzer.dialect.effect.catalogue.Receiver;
-import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.Sources;
@@ -49,13 +49,13 @@ public final class CallOutcome {
     return returned;
   }
 
-  public void report(EffectKind kind, Judgement judgement) {
+  public void report(EffectKind kind, WriteDescription write) {
     String call = call();
     if (waits) {
       draft.call(call);
-      draft.defer(kind, judgement);
+      draft.defer(kind, write);
     } else {
-      reporter.happens(kind, call, judgement, invocation);
+      reporter.happens(kind, call, write, invocation);
     }
   }
 

@@ -2,16 +2,17 @@ package dev.eoslint.analyzer.dialect.effect.call;
 
 import dev.eoslint.analyzer.dialect.effect.call.FieldUses.Use;
 import dev.eoslint.analyzer.dialect.effect.guard.DuplicateKeys;
-import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyKeys;
+import dev.eoslint.analyzer.dialect.effect.guard.StoredReads;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
-import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteOperation;
+import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
 import dev.eoslint.analyzer.dialect.spi.TextParser;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.knowledge.library.ApiTables;
+import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.Effect.Basis;
-import dev.eoslint.analyzer.model.IdempotencyEvidence;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -102,28 +103,63 @@ public final class DocumentUpdates {
     }
   }
 
-  /** Judges the change of what a filter chooses. */
-  public static Judgement judge(Draft update, Draft filter, Invocation invocation) {
+  /** Describes the change of what a filter chooses. */
+  public static WriteDescription describe(
+      Draft update, Draft filter, boolean upserts, Invocation call) {
     if (update.isPartlyUnseen() || filter.isPartlyUnseen()) {
-      return Judgement.undecided(
-          update.accumulation().isPresent() ? Basis.UNKNOWN_CONTENT : Basis.SEEMS_REPEATABLE);
-    }
-    Optional<String> reason = update.accumulation();
-    if (reason.isEmpty()) {
-      return Judgement.repeats();
+      return WriteDescription.unknown(
+          update.accumulation().isPresent()
+              ? Basis.UNKNOWN_CONTENT
+              : update.isPartlyUnseen() ? Basis.UNKNOWN_EFFECT : Basis.SEEMS_REPEATABLE);
     }
     FieldUses tested = new FieldUses(filter);
     FieldUses changed = new FieldUses(update);
-    Optional<String> guard = guard(tested, changed);
-    if (guard.isEmpty() && mayGuard(tested, changed)) {
-      return Judgement.undecided(Basis.SEEMS_REPEATABLE);
+    Optional<String> rewritten = StoredReads.writtenBack(changed.of(Use.SET), call.state());
+    if (update.accumulation().isEmpty() && rewritten.isEmpty()) {
+      return overwriting(filter, upserts, call);
     }
-    List<IdempotencyEvidence> evidence = new ArrayList<>();
-    guard
-        .map(field -> IdempotencyKeys.condition(field, invocation.site()))
-        .ifPresent(evidence::add);
-    DuplicateKeys.evidence(invocation).ifPresent(evidence::add);
-    return Judgement.adds(reason.get()).with(evidence);
+    Optional<String> guard = guard(tested, changed);
+    return guard.isEmpty() && mayGuard(tested, changed)
+        ? WriteDescription.unknown(Basis.SEEMS_REPEATABLE)
+        : update
+            .accumulation()
+            .map(WriteDescription::add)
+            .orElseGet(() -> WriteDescription.set().rewriting(rewritten))
+            .guardedBy(guard.map(field -> WriteDescription.conditionOn(field, call.site())))
+            .guardedBy(DuplicateKeys.evidence(call));
+  }
+
+  /** Describes the replacement of what a filter chooses by a whole document. */
+  public static WriteDescription replacement(
+      Draft document, Draft filter, boolean upserts, Invocation call) {
+    return overwriting(filter, upserts, call)
+        .rewriting(StoredReads.writtenBack(new FieldUses(document).of(Use.MATCHED), call.state()));
+  }
+
+  /** The values that the filter of an upsert asks for are the key of what it creates. */
+  private static WriteDescription overwriting(Draft filter, boolean upserts, Invocation call) {
+    List<AbstractValue> key =
+        Stream.concat(
+                filter.identity().stream(), new FieldUses(filter).of(Use.MATCHED).values().stream())
+            .toList();
+    return upserts
+        ? WriteDescription.of(WriteOperation.UPSERT)
+            .under(WriteDescription.Key.named(ValueOrigins.ofAll(key, call.state())))
+        : WriteDescription.set();
+  }
+
+  /**
+   * Describes the removal of the first match. A filter that only asks for a state finds another one
+   * in a retry.
+   */
+  public static WriteDescription removalOfOne(Draft filter) {
+    Set<String> matched = new FieldUses(filter).of(Use.MATCHED).keySet();
+    return !filter.isPartlyUnseen()
+            && filter.identity().isEmpty()
+            && !matched.isEmpty()
+            && matched.stream().allMatch(Guess.STATUS_WORD::matches)
+        ? WriteDescription.add("a retry removes another document")
+        : WriteDescription.set();
   }
 
   /** A bound on a counter is none: {@code stock >= 1} may hold after the decrement as before. */

@@ -1,10 +1,10 @@
 package dev.eoslint.analyzer.dialect.effect.call;
 
-import dev.eoslint.analyzer.dialect.effect.idempotency.BodyKey;
-import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyKeys;
+import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyKey;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
-import dev.eoslint.analyzer.dialect.effect.idempotency.Randomness;
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteJudge;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
@@ -14,7 +14,6 @@ import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -32,9 +31,8 @@ public final class Draft {
   private static final String VERB = "verb";
   private static final String URL = "url";
   private static final String BODY = "body";
-  private static final String KEY = "idempotency key";
-  private static final String KEY_NAME = "idempotency key name";
-  private static final String KEY_KIND = "idempotency key kind";
+
+  private static final String URL_VARIABLES = "url variables";
   private static final String UNSEEN = "partly unseen";
   private static final String FAMILY = "client family";
   private static final String CALL = "call";
@@ -42,6 +40,7 @@ public final class Draft {
   private static final String PARAMETER = "parameter ";
   private static final String IDENTITY = "identity";
   private static final String NAME = "name";
+  private static final String WHOLE_NAME = "whole name";
   private static final String KIND = "kind of effect";
   private static final String ACCUMULATES = "accumulates";
   private static final String CONDITION = "condition";
@@ -75,16 +74,7 @@ public final class Draft {
 
   /** Takes over what {@code other} says. */
   public void add(Draft other) {
-    other.attributes.forEach(
-        (name, value) -> {
-          if (!name.equals(KEY) && !name.equals(KEY_NAME) && !name.equals(KEY_KIND)) {
-            attributes.put(name, value);
-          }
-        });
-    other
-        .get(KEY)
-        .ifPresent(
-            value -> other.get(KEY_NAME).ifPresent(name -> key(name, value, other.kind(KEY_KIND))));
+    attributes.putAll(other.attributes);
   }
 
   public Optional<String> verb() {
@@ -107,6 +97,15 @@ public final class Draft {
 
   public void url(AbstractValue url) {
     attributes.put(URL, url);
+  }
+
+  /** Returns the values for the placeholders of the URL: a list in their order, or a map. */
+  public Optional<AbstractValue> urlVariables() {
+    return get(URL_VARIABLES);
+  }
+
+  public void urlVariables(AbstractValue values) {
+    attributes.put(URL_VARIABLES, values);
   }
 
   public Optional<AbstractValue> body() {
@@ -133,11 +132,8 @@ public final class Draft {
       unknownHeaders(value);
     } else if (text.get().equals(GRANT)) {
       attributes.put(GRANT, name);
-    } else if (IdempotencyNames.isKeyHeader(text.get())) {
-      key(
-          "the header '%s'".formatted(text.get()),
-          IdempotencyNames.isPrecondition(text.get()) ? AbstractValue.opaque() : value,
-          site);
+    } else {
+      new RequestKeys(this).header(text.get(), value, site);
     }
   }
 
@@ -150,60 +146,27 @@ public final class Draft {
     }
   }
 
-  /**
-   * Adds a key by which the other side recognises a repetition.
-   *
-   * @param description what holds it
-   * @param site where it is set
-   */
-  public void key(String description, AbstractValue value, Site site) {
-    key(AbstractValue.known(description, site), value, IdempotencyEvidence.Kind.KEY);
-  }
-
-  /** Adds the id of a message or workflow, which its broker or engine accepts only once. */
-  public void uniqueId(String description, AbstractValue value, Site site) {
-    key(AbstractValue.known(description, site), value, IdempotencyEvidence.Kind.OTHER);
-  }
-
-  /** A key that holds is not replaced by one that does not. */
-  private void key(AbstractValue name, AbstractValue value, IdempotencyEvidence.Kind kind) {
-    boolean worse = attributes.containsKey(KEY) && IdempotencyKeys.flaw(value).isPresent();
-    if (!worse) {
-      attributes.put(KEY_NAME, name);
-      attributes.put(KEY, value);
-      attributes.put(KEY_KIND, CallObjects.constant(kind.name()));
-    }
+  /** Returns the idempotency keys of the request that {@code call} sends. */
+  public List<IdempotencyKey> keys(Invocation call) {
+    return new RequestKeys(this).sentBy(call);
   }
 
   public boolean hasKey() {
-    return attributes.containsKey(KEY);
+    return new RequestKeys(this).isAnySet();
   }
 
-  /** Returns what the request that {@code call} sends carries against repetition. */
-  public List<IdempotencyEvidence> evidence(Invocation call) {
-    Site site = call.site();
-    List<IdempotencyEvidence> found = new ArrayList<>();
-    Optional<AbstractValue> name = get(KEY_NAME);
-    if (name.isPresent()) {
-      Site set = name.get().asValue().innermostOrigin().orElse(site);
-      found.add(
-          IdempotencyKeys.evidence(
-              name.get().text().orElse(""),
-              get(KEY).orElseGet(AbstractValue::opaque),
-              set,
-              kind(KEY_KIND)));
-    }
-    body()
-        .flatMap(body -> BodyKey.in(body, call.state()))
-        .map(key -> IdempotencyKeys.evidence("the field '" + key.name() + "'", key.value(), site))
-        .ifPresent(found::add);
+  /** Returns {@code write} with what this request carries against repetition. */
+  public WriteDescription protecting(WriteDescription write, Invocation call) {
     // A key that is given replaces the content-based deduplication of a FIFO queue.
-    condition()
-        .filter(condition -> !hasKey())
-        .ifPresent(
-            condition ->
-                found.add(new IdempotencyEvidence(site, condition, true, kind(CONDITION_KIND))));
-    return found;
+    return write
+        .carrying(keys(call))
+        .guardedBy(
+            condition()
+                .filter(any -> !hasKey())
+                .map(
+                    condition ->
+                        new IdempotencyEvidence(
+                            call.site(), condition, true, kind(CONDITION_KIND))));
   }
 
   /** Says that something about it is not seen. */
@@ -254,6 +217,8 @@ public final class Draft {
     SENT,
     GENERATED_KEY,
     ONLY_ONCE,
+    /** It is an update that creates what it does not find. */
+    UPSERT,
     /** The content by which a repetition is recognized is new in each attempt. */
     CHANGING_CONTENT,
     /** It is run for the rows that it returns. */
@@ -303,9 +268,12 @@ public final class Draft {
   /** Says what it is about; of a name only the start may be known. */
   public void name(AbstractValue name) {
     attributes.put(NAME, AbstractValue.of(Value.known(prefixOf(name).orElse(""))));
-    if (Randomness.of(name).isPresent()) {
-      identity(name);
-    }
+    attributes.put(WHOLE_NAME, name);
+  }
+
+  /** Returns all that it is stored under: the name of its map or key, and its identity. */
+  public List<AbstractValue> address() {
+    return Stream.concat(get(WHOLE_NAME).stream(), identity().stream()).toList();
   }
 
   static Optional<String> prefixOf(AbstractValue name) {
@@ -365,23 +333,23 @@ public final class Draft {
   public Optional<Deferred> deferred() {
     Optional<String> reason = text(DEFERRED_REASON);
     Basis basis = text(DEFERRED_BASIS).map(Basis::valueOf).orElse(Basis.UNKNOWN_CONTENT);
-    Judgement judgement =
+    WriteDescription write =
         text(DEFERRED_REPETITION)
             .map(Repetition::valueOf)
-            .flatMap(
-                repetition -> reason.map(why -> new Judgement(repetition, why, List.of(), basis)))
-            .orElseGet(() -> Judgement.undecided(basis));
-    return text(DEFERRED).map(kind -> new Deferred(EffectKind.valueOf(kind), judgement));
+            .flatMap(repetition -> reason.map(why -> WriteDescription.like(repetition, why, basis)))
+            .orElseGet(() -> WriteDescription.unknown(basis));
+    return text(DEFERRED).map(kind -> new Deferred(EffectKind.valueOf(kind), write));
   }
 
   /** Says that this happens only when somebody asks for the result. */
-  public void defer(EffectKind kind, Judgement judgement) {
+  public void defer(EffectKind kind, WriteDescription write) {
+    Judgement judged = WriteJudge.judge(write);
     attributes.put(DEFERRED, CallObjects.constant(kind.name()));
-    attributes.put(DEFERRED_REPETITION, CallObjects.constant(judgement.repetition().name()));
-    attributes.put(DEFERRED_BASIS, CallObjects.constant(judgement.basis().name()));
-    attributes.put(DEFERRED_REASON, CallObjects.constant(judgement.reason()));
+    attributes.put(DEFERRED_REPETITION, CallObjects.constant(judged.repetition().name()));
+    attributes.put(DEFERRED_BASIS, CallObjects.constant(judged.basis().name()));
+    attributes.put(DEFERRED_REASON, CallObjects.constant(judged.reason()));
     if (!hasKey()) {
-      judgement.evidence().stream()
+      judged.evidence().stream()
           .filter(IdempotencyEvidence::accepted)
           .findFirst()
           .ifPresent(guard -> condition(guard.description(), guard.kind()));
@@ -391,9 +359,9 @@ public final class Draft {
   /**
    * An effect that waits.
    *
-   * @param judgement what a repetition does, without evidence
+   * @param write what it does, without its keys and guards
    */
-  public record Deferred(EffectKind kind, Judgement judgement) {}
+  public record Deferred(EffectKind kind, WriteDescription write) {}
 
   Optional<String> text(String attribute) {
     return get(attribute).flatMap(AbstractValue::text);

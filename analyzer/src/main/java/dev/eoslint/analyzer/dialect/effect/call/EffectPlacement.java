@@ -141,7 +141,7 @@ public final class EffectPlacement {
     Frame frame = repeating(call.state(), call.frame());
     if (rollsBackWithKafka(call, frame) && isOfDatabase(verdict.get())) {
       return;
-    } else if (frame.isIn(ScopeFact.class)) {
+    } else if (frame.isIn(ScopeFact.class) || frame.isIn(KafkaTransactions.Topology.class)) {
       pending.add(() -> add(verdict.get(), frame, List.of(), List.of()));
     } else {
       Supplier<Optional<ScopeFact>> opened = facts.synchronizedTransactions().around(frame);

@@ -1,12 +1,15 @@
 package dev.eoslint.analyzer.dialect.effect.call;
 
 import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
+import dev.eoslint.analyzer.dialect.effect.catalogue.DeclaredClient;
 import dev.eoslint.analyzer.dialect.effect.guard.DeclaredInboxes;
 import dev.eoslint.analyzer.dialect.effect.guard.GuardLedger;
 import dev.eoslint.analyzer.dialect.effect.guard.StoreLog;
 import dev.eoslint.analyzer.dialect.effect.guard.Write;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
 import dev.eoslint.analyzer.dialect.effect.idempotency.KafkaTransactions;
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteJudge;
 import dev.eoslint.analyzer.engine.spi.CallObserver;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.model.CallStep;
@@ -31,6 +34,7 @@ public final class EffectReporter implements CallObserver {
 
   private final EffectPlacement placement;
   private final Catalogue catalogue;
+  private final Set<Site> reported = new HashSet<>();
   private final Set<Site> settled = new HashSet<>();
   private final Set<Site> committed = new HashSet<>();
   private final GuardLedger ledger = new GuardLedger();
@@ -45,8 +49,8 @@ public final class EffectReporter implements CallObserver {
    *
    * @param call class and method, for messages
    */
-  public void happens(EffectKind kind, String call, Judgement judgement, Invocation invocation) {
-    Supplier<Effect> verdict = verdict(kind, call, judgement, invocation);
+  public void happens(EffectKind kind, String call, WriteDescription write, Invocation invocation) {
+    Supplier<Effect> verdict = verdict(kind, call, write, invocation);
     Effect effect = verdict.get();
     boolean writes = effect.repetition() != Effect.Repetition.READS_ONLY;
     if (writes && kind.domain() == FailureDomain.RELATIONAL_DATABASE) {
@@ -61,9 +65,9 @@ public final class EffectReporter implements CallObserver {
       BooleanSupplier superseded,
       EffectKind kind,
       String call,
-      Judgement judgement,
+      WriteDescription write,
       Invocation invocation) {
-    Supplier<Effect> verdict = verdict(kind, call, judgement, invocation);
+    Supplier<Effect> verdict = verdict(kind, call, write, invocation);
     placement.place(
         () -> superseded.getAsBoolean() ? Optional.empty() : Optional.of(verdict.get()),
         invocation);
@@ -72,27 +76,28 @@ public final class EffectReporter implements CallObserver {
   /**
    * Reports an assumed effect to the Kafka transactions around it. For a verdict it stays a gap.
    */
-  public void mayHappen(EffectKind kind, String call, Judgement judgement, Invocation invocation) {
-    placement.placeInTransactions(verdict(kind, call, judgement, invocation), invocation);
+  public void mayHappen(
+      EffectKind kind, String call, WriteDescription write, Invocation invocation) {
+    placement.placeInTransactions(verdict(kind, call, write, invocation), invocation);
   }
 
   private Supplier<Effect> verdict(
-      EffectKind kind, String call, Judgement alone, Invocation invocation) {
-    Judgement judgement = underAnnotations(kind, alone, invocation);
+      EffectKind kind, String call, WriteDescription write, Invocation invocation) {
+    Judgement judged = WriteJudge.judge(inContext(kind, write, invocation));
+    reported.add(invocation.site());
+    if (judged.untraced()) {
+      StoreLog.doubtsKey(invocation);
+    }
     boolean needsGuard =
-        judgement.repetition() == Effect.Repetition.ADDS_ANOTHER_EFFECT
-            || judgement.repetition() == Effect.Repetition.ADDS_OR_FAILS
-            || (judgement.repetition() == Effect.Repetition.UNDECIDED
-                && KafkaTransactions.surround(invocation));
+        switch (judged.repetition()) {
+          case ADDS_ANOTHER_EFFECT, ADDS_OR_FAILS -> true;
+          case UNDECIDED -> KafkaTransactions.surround(invocation);
+          case READS_ONLY, SAME_END_STATE -> false;
+        };
     Supplier<List<IdempotencyEvidence>> guards =
         needsGuard ? ledger.evidence(kind.domain(), invocation) : List::of;
     Site site = invocation.site();
     List<CallStep> path = invocation.frame().path();
-    Basis basis =
-        judgement.repetition() != Effect.Repetition.ADDS_ANOTHER_EFFECT
-                && isInDeclaredMethod(invocation)
-            ? Basis.CODE
-            : judgement.basis();
     Optional<String> declarable =
         invocation
             .type()
@@ -104,38 +109,45 @@ public final class EffectReporter implements CallObserver {
             site,
             kind,
             call,
-            judgement.repetition(),
-            judgement.reason(),
-            Stream.concat(judgement.evidence().stream(), guards.get().stream()).toList(),
+            judged.repetition(),
+            judged.reason(),
+            Stream.concat(judged.evidence().stream(), guards.get().stream()).toList(),
             path,
-            settled.contains(site) && !committed.contains(site) ? Basis.CODE : basis,
+            settled.contains(site) && !committed.contains(site) ? Basis.CODE : judged.basis(),
             declarable);
   }
 
-  /** The settings answer what the code of a method leaves open. */
-  private boolean isInDeclaredMethod(Invocation call) {
-    return call.frame().entered().stream()
-        .anyMatch(
-            method ->
-                catalogue.isDeclaredRepeatable(
-                    method.owner().qualifiedName(), method.declaration().name()));
+  /** Adds what the settings and the annotations of the calling methods say of a write. */
+  private WriteDescription inContext(EffectKind kind, WriteDescription write, Invocation call) {
+    Judgement alone = WriteJudge.judge(write);
+    boolean adds = alone.repetition() == Effect.Repetition.ADDS_ANOTHER_EFFECT;
+    List<EffectKind> declared = new Declarations(catalogue.declared(), call).repeatableKinds();
+    if (!adds && !declared.isEmpty()) {
+      return write.basedOn(Basis.CODE);
+    } else if (declared.stream().anyMatch(each -> each.domain() == kind.domain())) {
+      return write.guardedBy(
+          List.of(
+              new IdempotencyEvidence(
+                  call.site(), "the settings declare it safe to repeat", true)));
+    } else if (adds
+        && kind.domain() == FailureDomain.RELATIONAL_DATABASE
+        && DeclaredInboxes.inTransactionOf(call.frame()).isPresent()) {
+      return WriteDescription.unknown(Basis.SEEMS_REPEATABLE).guardedBy(alone.evidence());
+    }
+    boolean warns =
+        adds || (alone.basis() != Basis.CODE && alone.basis() != Basis.SEEMS_REPEATABLE);
+    return warns && DeclaredInboxes.surround(call.frame())
+        ? WriteDescription.like(alone.repetition(), alone.reason(), Basis.UNKNOWN_GUARD)
+            .guardedBy(alone.evidence())
+        : write;
   }
 
-  /** An unread duplicate check in the same transaction leaves open whether a write is repeated. */
-  private static Judgement underAnnotations(EffectKind kind, Judgement alone, Invocation write) {
-    if (kind.domain() != FailureDomain.RELATIONAL_DATABASE
-        || alone.repetition() != Effect.Repetition.ADDS_ANOTHER_EFFECT) {
-      return alone;
-    }
-    return DeclaredInboxes.inTransactionOf(write.frame())
-        .map(
-            inbox ->
-                "only @%s, whose code is not seen, may stop a retry".formatted(inbox.simpleName()))
-        .map(
-            reason ->
-                new Judgement(
-                    Effect.Repetition.UNDECIDED, reason, alone.evidence(), Basis.SEEMS_REPEATABLE))
-        .orElse(alone);
+  List<DeclaredClient> declaredClients() {
+    return catalogue.declared();
+  }
+
+  public boolean hasReported(Site call) {
+    return reported.contains(call);
   }
 
   /** Says that {@code invocation} changes what checks of a store will find. */

@@ -1,6 +1,6 @@
 package dev.eoslint.analyzer.dialect.effect.call;
 
-import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.Guesser;
@@ -36,23 +36,25 @@ public record OperationName(List<String> words, Guesser guesser) {
   }
 
   /** Returns what a second call of the operation does, as far as its name says. */
-  public Judgement judgement() {
+  public WriteDescription describe() {
     if (asks()) {
-      return Judgement.seemsToRead();
+      return WriteDescription.apparentRead();
     }
     return adds()
-        ? Judgement.adds("a retry repeats the call")
-        : Judgement.undecided(
-            changes() && !overwrites() ? Basis.UNKNOWN_CODE : Basis.SEEMS_REPEATABLE);
+        ? WriteDescription.add("a retry repeats the call")
+        : WriteDescription.unknown(
+            mayAdd()
+                ? Basis.UNKNOWN_CODE
+                : changes() && !overwrites() ? Basis.UNKNOWN_EFFECT : Basis.SEEMS_REPEATABLE);
   }
 
   /** Returns the same for {@code call}, which is no query if nothing uses its answer. */
-  public Judgement judgement(Invocation call) {
+  public WriteDescription describe(Invocation call) {
     // An asynchronous stub gives its answer to a second argument.
     boolean observed = call.arguments().size() == 2 && call.typeName().endsWith("Stub");
     return asks() && !observed && !call.arguments().isEmpty() && DroppedResults.includes(call)
-        ? Judgement.undecided(Basis.SEEMS_REPEATABLE)
-        : judgement();
+        ? WriteDescription.unknown(Basis.SEEMS_REPEATABLE)
+        : describe();
   }
 
   /** Returns whether something happens each time that it is called. */
@@ -69,6 +71,11 @@ public record OperationName(List<String> words, Guesser guesser) {
             verb ->
                 guesser.matches(Guess.ADDING_VERB, verb)
                     || guesser.matches(Guess.CHANGING_VERB, verb));
+  }
+
+  /** Returns whether it names a change that is more than an update or an overwrite. */
+  public boolean mayAdd() {
+    return changes() && !overwrites() && !hasOnly(Guess.UPDATING_VERB);
   }
 
   /** Returns whether it is named like an upsert, a delete or the assignment of a state. */

@@ -2,18 +2,26 @@ package dev.eoslint.analyzer.dialect.effect.call;
 
 import dev.eoslint.analyzer.dialect.effect.guard.Check;
 import dev.eoslint.analyzer.dialect.effect.guard.Checks;
-import dev.eoslint.analyzer.dialect.effect.guard.Computed;
 import dev.eoslint.analyzer.dialect.effect.guard.DuplicateKeys;
 import dev.eoslint.analyzer.dialect.effect.guard.Store;
 import dev.eoslint.analyzer.dialect.effect.guard.StoreLog;
+import dev.eoslint.analyzer.dialect.effect.guard.StoredReads;
 import dev.eoslint.analyzer.dialect.effect.guard.Write;
-import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteJudge;
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteOperation;
+import dev.eoslint.analyzer.dialect.effect.origin.Label;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.Effect.Repetition;
 import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.FailureDomain;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What a catalogued call reads from or writes to a key-value or document store. */
 public record StoreAccess(
@@ -30,39 +38,65 @@ public record StoreAccess(
         draft.name().isPresent()
             ? Checks.resultOf(check, outcome.result(), invocation.state())
             : Checks.resultOf(check, outcome.result(), invocation));
+    if (kind() == EffectKind.KEY_VALUE_STORE && kind == Check.Kind.LOOKUP) {
+      outcome.returns(
+          StoredReads.readFrom(placeOf(invocation.arguments()), outcome.result(), invocation));
+    }
   }
 
   /** Reports the effect of the call, and records it as a write unless it only reads. */
-  public void happens(Judgement judgement) {
-    if (judgement.repetition() == Repetition.SAME_END_STATE && writesBack()) {
-      outcome.report(kind(), Judgement.readModifyWrite("the stored value"));
+  public void happens(WriteDescription write) {
+    outcome.report(kind(), write);
+    if (write.rewritten().isPresent()) {
+      // Changing an amount leaves no trace of the record that changed it.
       return;
     }
-    outcome.report(kind(), judgement);
+    if (write.operation() == WriteOperation.ADD
+        && Guess.AMOUNT_CHANGING_METHOD.matches(invocation.method())
+        && !Syntax.isDropped(invocation.site(), invocation.frame())) {
+      outcome.returns(
+          Label.GENERATED.on(
+              outcome.result(), invocation.site(), outcome.call() + "()", invocation.state()));
+    }
     if (draft.has(Draft.Mark.ONLY_ONCE)) {
       checks(Check.Kind.CLAIM);
     }
-    if (judgement.repetition() != Repetition.READS_ONLY
+    if (write.operation() != WriteOperation.READ
         && kind().domain() != FailureDomain.REMOTE_SERVICE) {
-      reporter.writes(Write.of(store(), writeKind(judgement)), outcome.call(), invocation);
+      reporter.writes(Write.of(store(), writeKind(write)), outcome.call(), invocation);
     }
   }
 
-  private boolean writesBack() {
-    return kind() == EffectKind.KEY_VALUE_STORE
-        && !draft.has(Draft.Mark.ONLY_ONCE)
-        && invocation.method().startsWith("set")
-        && Computed.operandsOf(invocation.arguments().stream().skip(1).toList(), invocation.state())
-            .anyMatch(read -> read.store().equals(store()));
+  /**
+   * Names what a put under {@code keys} has calculated from the value that was there, if it has.
+   */
+  public Optional<String> writtenBack(List<AbstractValue> keys) {
+    return kind() == EffectKind.KEY_VALUE_STORE && !draft.has(Draft.Mark.ONLY_ONCE)
+        ? StoredReads.writtenBack(
+            placeOf(keys),
+            invocation.arguments().stream().skip(keys.size()).toList(),
+            invocation.state())
+        : Optional.empty();
   }
 
-  private Write.Kind writeKind(Judgement judgement) {
+  /** Only its variable tells an injected map from another. */
+  private Store placeOf(List<AbstractValue> keys) {
+    Stream<AbstractValue> map =
+        draft.address().isEmpty() && invocation.typeName().contains("Map")
+            ? Syntax.receiverAt(invocation.site(), invocation.frame())
+                .flatMap(Expression::variableName)
+                .map(CallObjects::constant)
+                .stream()
+            : draft.address().stream();
+    return StoredReads.placeOf(kind().domain(), Stream.concat(map, keys.stream()).toList());
+  }
+
+  private Write.Kind writeKind(WriteDescription write) {
     if (Guess.DELETING_METHOD.matches(invocation.method())) {
       return Write.Kind.DELETE;
     }
     boolean insertsById =
-        invocation.method().startsWith("insert")
-            && judgement.repetition() == Repetition.SAME_END_STATE;
+        WriteJudge.judge(write).repetition() == Repetition.ADDS_OR_FAILS && !write.keys().isEmpty();
     return kind().domain() == FailureDomain.NOSQL_DATABASE
             && (insertsById || DuplicateKeys.areCaught(invocation))
         ? Write.Kind.UNIQUE_ROW

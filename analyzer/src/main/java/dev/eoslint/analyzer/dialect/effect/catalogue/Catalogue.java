@@ -3,12 +3,12 @@ package dev.eoslint.analyzer.dialect.effect.catalogue;
 import dev.eoslint.analyzer.knowledge.DataTable;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The libraries through which applications have effects outside of Kafka.
@@ -19,12 +19,14 @@ import java.util.stream.Collectors;
  * @param verbs HTTP verbs by the qualified name of the annotation that stands for them; also {@code
  *     METHOD} and {@code LINE} where members of the annotation give the verb
  * @param interceptors families of clients by the qualified name of what can change their requests
+ * @param declared what the settings say
  */
 public record Catalogue(
     Map<String, TypeRules> rules,
     Map<String, Set<String>> marks,
     Map<String, String> verbs,
-    Map<String, String> interceptors) {
+    Map<String, String> interceptors,
+    List<DeclaredClient> declared) {
 
   private static final String FOLDER = "/dev/eoslint/analyzer/dialect/effect/libraries/";
   private static final List<String> LIBRARIES =
@@ -47,8 +49,6 @@ public record Catalogue(
           "search",
           "sql-libraries",
           "workflows");
-
-  private static final String DECLARED = "declared in the settings";
 
   /** Copies the maps. */
   public Catalogue {
@@ -73,7 +73,7 @@ public record Catalogue(
       return this;
     }
     Map<String, TypeRules> all = new HashMap<>(rules);
-    Set<String> declared = new HashSet<>(marks.getOrDefault(DECLARED, Set.of()));
+
     for (DeclaredClient client : clients) {
       TypeRules known = all.get(client.type());
       List<CallRule> calls = new ArrayList<>(client.rules());
@@ -84,32 +84,25 @@ public record Catalogue(
           client.type(),
           new TypeRules(
               known == null ? Receiver.CLIENT : known.receiver(), () -> List.copyOf(calls)));
-      declared.add(client.type());
     }
-    Map<String, Set<String>> allMarks = new HashMap<>(marks);
-    allMarks.put(DECLARED, declared);
-    return new Catalogue(all, allMarks, verbs, interceptors);
+    return new Catalogue(
+        all,
+        marks,
+        verbs,
+        interceptors,
+        Stream.concat(declared.stream(), clients.stream()).toList());
   }
 
   /** Returns whether the settings say something of the type called {@code qualifiedName}. */
   public boolean isDeclared(String qualifiedName) {
-    return isMarked(DECLARED, keyOf(qualifiedName));
-  }
-
-  /** Returns whether the settings list a method under {@code repeats} or {@code reads}. */
-  public boolean isDeclaredRepeatable(String qualifiedName, String method) {
-    return isDeclared(qualifiedName)
-        && rulesOf(qualifiedName).flatMap(type -> type.rule(method, 0)).stream()
-            .flatMap(rule -> rule.steps().stream())
-            .anyMatch(
-                step -> step.kind() == RowStep.Kind.REPEATS || step.kind() == RowStep.Kind.READS);
+    return declared.stream().anyMatch(client -> client.type().equals(keyOf(qualifiedName)));
   }
 
   /**
    * A simple name in the settings stands for each type of that name that has no rules of its own.
    */
   private String keyOf(String qualifiedName) {
-    return rules.containsKey(qualifiedName) || !marks.containsKey(DECLARED)
+    return rules.containsKey(qualifiedName) || declared.isEmpty()
         ? qualifiedName
         : qualifiedName.substring(qualifiedName.lastIndexOf('.') + 1);
   }

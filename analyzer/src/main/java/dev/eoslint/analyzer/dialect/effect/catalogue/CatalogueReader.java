@@ -44,7 +44,7 @@ final class CatalogueReader {
       }
     }
     reader.endBlock();
-    return new Catalogue(reader.rules, reader.marks, reader.verbs, reader.interceptors);
+    return new Catalogue(reader.rules, reader.marks, reader.verbs, reader.interceptors, List.of());
   }
 
   private void line(String line) {

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.effect.catalogue;
 
 import dev.eoslint.analyzer.model.EffectKind;
+import dev.eoslint.analyzer.model.Internal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ import java.util.TreeMap;
  * @param reads the methods that only read
  * @param remembers the methods that tell whether something was handled before
  * @param key the position, from 0, of the argument by which the other side recognises a repetition
+ * @param keys the headers and body fields on which the receivers of its requests deduplicate
  */
 public record DeclaredClient(
     String type,
@@ -27,7 +29,8 @@ public record DeclaredClient(
     Set<String> repeats,
     Set<String> reads,
     Set<String> remembers,
-    OptionalInt key) {
+    OptionalInt key,
+    Set<String> keys) {
 
   private static final Map<String, EffectKind> KINDS =
       Map.ofEntries(
@@ -53,6 +56,31 @@ public record DeclaredClient(
     repeats = Set.copyOf(repeats);
     reads = Set.copyOf(reads);
     remembers = Set.copyOf(remembers);
+    keys = Set.copyOf(keys);
+  }
+
+  /** Creates a declaration without named keys. */
+  public DeclaredClient(
+      String type,
+      EffectKind kind,
+      Set<String> adds,
+      Set<String> repeats,
+      Set<String> reads,
+      Set<String> remembers,
+      OptionalInt key) {
+    this(type, kind, adds, repeats, reads, remembers, key, Set.of());
+  }
+
+  /** A simple name stands for each type of that name. */
+  @Internal
+  public boolean describes(String qualifiedName) {
+    return qualifiedName.equals(type)
+        || qualifiedName.substring(qualifiedName.lastIndexOf('.') + 1).equals(type);
+  }
+
+  @Internal
+  public boolean isRepeatable(String method) {
+    return repeats.contains(method) || reads.contains(method) || remembers.contains(method);
   }
 
   /** Returns the kind that the settings call {@code word}. */

@@ -46,6 +46,7 @@ public record RowStep(Kind kind, List<Operand> operands, String text) {
     LENDS(Subject.RESULT, /* acts= */ true),
     VERB(Subject.REQUEST),
     URL(Subject.REQUEST),
+    VARIABLES(Subject.REQUEST),
     HEADER(Subject.REQUEST),
     HEADERS(Subject.REQUEST),
     CONDITION(Subject.REQUEST),
@@ -86,6 +87,8 @@ public record RowStep(Kind kind, List<Operand> operands, String text) {
     HASHED(Subject.CONTENT),
     ENTRY(Subject.CONTENT),
     OPERATORS(Subject.CONTENT),
+    TESTS(Subject.CONTENT),
+    UPSERTS(Subject.CONTENT),
     ACCUMULATES(Subject.CONTENT),
     PARTS(Subject.CONTENT),
     NAMED(Subject.CONTENT),
@@ -103,6 +106,9 @@ public record RowStep(Kind kind, List<Operand> operands, String text) {
     ADDS_IF(Subject.EFFECT, /* acts= */ true),
     UPDATES(Subject.EFFECT, /* acts= */ true),
     STORES(Subject.EFFECT, /* acts= */ true),
+    INSERTS(Subject.EFFECT, /* acts= */ true),
+    REPLACES(Subject.EFFECT, /* acts= */ true),
+    REMOVES_ONE(Subject.EFFECT, /* acts= */ true),
     MAY_ADD(Subject.EFFECT, /* acts= */ true);
 
     private final Subject subject;

@@ -1,6 +1,6 @@
 package dev.eoslint.analyzer.dialect.effect.guard;
 
-import dev.eoslint.analyzer.dialect.effect.idempotency.Randomness;
+import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.AbstractValue.Opaque;
 import dev.eoslint.analyzer.engine.spi.Invocation;
@@ -35,7 +35,7 @@ public final class Checks {
   public static AbstractValue resultOf(Check check, AbstractValue result, Invocation invocation) {
     if (check.kind() == Check.Kind.LOOKUP && CachedLookups.isStale(invocation)) {
       return result;
-    } else if (invocation.argument(0).flatMap(Randomness::of).isEmpty()) {
+    } else if (!hasNewKey(invocation)) {
       StoreLog.checks(check, result, invocation);
     }
     return labelled(check, result, invocation);
@@ -49,9 +49,7 @@ public final class Checks {
 
   /** As {@link #resultOf}, for an outcome that is not the result of the call. */
   static AbstractValue labelled(Check check, AbstractValue result, Invocation invocation) {
-    return invocation.argument(0).flatMap(Randomness::of).isPresent()
-        ? result
-        : resultOf(check, result, invocation.state());
+    return hasNewKey(invocation) ? result : resultOf(check, result, invocation.state());
   }
 
   /** Returns {@code result}, labelled so that branches on it are recorded. */
@@ -71,6 +69,10 @@ public final class Checks {
         .map(Progress::question)
         .findFirst()
         .orElseGet(() -> open(check, state));
+  }
+
+  private static boolean hasNewKey(Invocation check) {
+    return ValueOrigins.of(check.argumentOrOpaque(0), check.state()).changesOnRetry();
   }
 
   private static int open(Check check, State state) {

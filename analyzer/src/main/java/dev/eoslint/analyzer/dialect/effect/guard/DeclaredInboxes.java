@@ -35,6 +35,29 @@ public final class DeclaredInboxes {
     return Optional.empty();
   }
 
+  /**
+   * Returns whether a method on the way has such an annotation, or one of the project whose aspect
+   * is not followed.
+   */
+  public static boolean surround(Frame frame) {
+    return frame.entered().stream()
+        .anyMatch(
+            method ->
+                method
+                    .annotationsWithOwner()
+                    .anyMatch(
+                        each ->
+                            isUnreadInbox(each, method)
+                                || (IdempotencyNames.isInbox(each.simpleName())
+                                    && hasUnfollowedAspect(frame))));
+  }
+
+  private static boolean hasUnfollowedAspect(Frame frame) {
+    return frame.type().project().mentions("ProceedingJoinPoint", "JoinPoint")
+        && frame.entered().stream()
+            .noneMatch(method -> method.owner().declaration().annotation("Aspect").isPresent());
+  }
+
   private static boolean isUnreadInbox(Annotation annotation, MethodSymbol method) {
     return IdempotencyNames.isInbox(annotation.simpleName())
         && method.owner().resolveName(annotation.name()).flatMap(JavaType::symbol).isEmpty();

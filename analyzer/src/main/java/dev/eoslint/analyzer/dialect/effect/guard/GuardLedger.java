@@ -1,10 +1,13 @@
 package dev.eoslint.analyzer.dialect.effect.guard;
 
+import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
+import dev.eoslint.analyzer.facts.CallMeanings.Place;
 import dev.eoslint.analyzer.model.FailureDomain;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
+import dev.eoslint.analyzer.model.Site;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -28,6 +31,8 @@ public final class GuardLedger {
   private record Barrier(IdempotencyEvidence evidence) implements Typestate {}
 
   private final Map<Check, Set<Entry>> writesAfter = new HashMap<>();
+  private final Set<Optional<String>> changedInPlace = new HashSet<>();
+  private final Map<Place, Frame> frames = new HashMap<>();
   private final Set<Store> written = new HashSet<>();
   private final Set<Store> commanded = new HashSet<>();
   private final Set<Guard> taken = new HashSet<>();
@@ -49,6 +54,15 @@ public final class GuardLedger {
         writesAfter.computeIfAbsent(check, key -> new LinkedHashSet<>()).add(entry);
       }
     }
+  }
+
+  /** Records that the code adds to or removes from a collection in a loaded entity. */
+  public void addChangeInPlace(Check collection) {
+    changedInPlace.add(collection.column());
+  }
+
+  void addCheck(Check check, Frame frame) {
+    frames.putIfAbsent(new Place(check.site(), check.path()), frame);
   }
 
   /** Records a command to a collaborator without source, which only its own lookups can see. */
@@ -94,10 +108,16 @@ public final class GuardLedger {
         domain == FailureDomain.RELATIONAL_DATABASE
             ? UnitOfWork.around(effect.frame())
             : Optional.empty();
+    Site site = effect.site();
+    Frame frame = effect.frame();
     return () -> {
       Set<IdempotencyEvidence> evidence = new LinkedHashSet<>(barriers);
       unit.map(rolledBackBy::get).ifPresent(evidence::add);
-      guards.forEach(guard -> evidence(guard).ifPresent(evidence::add));
+      guards.forEach(
+          guard ->
+              evidence(guard)
+                  .map(found -> covering(found, guard.check(), site, frame))
+                  .ifPresent(evidence::add));
       return List.copyOf(evidence);
     };
   }
@@ -138,10 +158,30 @@ public final class GuardLedger {
             holds ? IdempotencyEvidence.Kind.DUPLICATE_CHECK : IdempotencyEvidence.Kind.OTHER));
   }
 
+  /** Rejects a check that only some of the records pass on their way to an effect. */
+  private IdempotencyEvidence covering(
+      IdempotencyEvidence found, Check check, Site effect, Frame atEffect) {
+    Frame atCheck = frames.get(new Place(check.site(), check.path()));
+    return found.accepted()
+            && atCheck != null
+            && OptionalBranches.canSkip(check.site(), atCheck, effect, atEffect)
+        ? new IdempotencyEvidence(
+            check.site(),
+            "'%s' checks for a duplicate on one branch only".formatted(check.call()),
+            false,
+            found.domain(),
+            found.kind())
+        : found;
+  }
+
   private boolean stopsRetry(Guard guard) {
     Check check = guard.check();
     if (check.kind() == Check.Kind.CLAIM || check.kind() == Check.Kind.UNTRACKED) {
-      return true;
+      // A collection in an entity, such as a list of preferences, is only a mark if the processing
+      // changes it.
+      return check.column().isEmpty()
+          || changedInPlace.contains(check.column())
+          || !writesAfter(check).isEmpty();
     } else if (guard.requiresRow()) {
       return writesAfter(check).stream()
           .anyMatch(

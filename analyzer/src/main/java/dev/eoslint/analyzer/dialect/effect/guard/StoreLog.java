@@ -68,6 +68,7 @@ public final class StoreLog implements CallObserver {
 
   private void add(Check check, AbstractValue result, Invocation call) {
     names.add(check.store());
+    ledger.addCheck(check, call.frame());
     boolean scalar =
         Guess.SCALAR_RESULT_METHOD.matches(call.method())
             || result

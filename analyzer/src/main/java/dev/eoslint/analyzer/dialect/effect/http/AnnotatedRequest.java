@@ -1,10 +1,12 @@
 package dev.eoslint.analyzer.dialect.effect.http;
 
 import dev.eoslint.analyzer.dialect.effect.call.CallObjects;
+import dev.eoslint.analyzer.dialect.effect.call.Declarations;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
-import dev.eoslint.analyzer.dialect.effect.idempotency.BodyKey;
+import dev.eoslint.analyzer.dialect.effect.call.RequestKeys;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.domain.Scalars;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Expression;
@@ -29,6 +31,7 @@ final class AnnotatedRequest {
   private static final Set<String> HEADER_PARAMETERS =
       Set.of("RequestHeader", "HeaderParam", "Header", "HeaderMap");
 
+  private static final List<String> PATH_PARAMETERS = List.of("PathVariable", "PathParam", "Path");
   private static final List<String> HEADER_MEMBERS = List.of("headers", "name", "value");
 
   private final MethodSymbol method;
@@ -115,7 +118,7 @@ final class AnnotatedRequest {
     boolean constant = parts.length == 2 && !parts[1].contains("{");
     draft.header(
         AbstractValue.known(parts[0].strip(), site),
-        constant ? AbstractValue.known(parts[1].strip(), site) : AbstractValue.opaque(),
+        constant ? AbstractValue.known(parts[1].strip(), site) : invocation.derivedResult(),
         site);
   }
 
@@ -142,11 +145,16 @@ final class AnnotatedRequest {
           member(header.get(), "value", "name")
               .orElseGet(() -> AbstractValue.known(parameter.name(), parameter.site()));
       draft.header(name, argument, invocation.site());
-    } else if (IdempotencyNames.isKeyField(parameter.name())) {
+    } else if (IdempotencyNames.isKeyField(parameter.name())
+        || Declarations.at(invocation).isKey(parameter.name())) {
       draft.header(
           AbstractValue.known("Idempotency-Key", parameter.site()), argument, invocation.site());
-    } else if (BodyKey.in(argument, invocation.state()).isPresent()) {
+    } else if (RequestKeys.inBody(argument, invocation).isPresent()) {
       draft.body(argument);
+    } else if (PATH_PARAMETERS.stream().anyMatch(parameter::hasAnnotation)) {
+      draft.identity(
+          Scalars.concatenation(
+              List.of(draft.identity().orElse(CallObjects.constant("")), argument)));
     }
   }
 

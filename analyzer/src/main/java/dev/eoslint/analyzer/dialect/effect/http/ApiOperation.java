@@ -2,7 +2,7 @@ package dev.eoslint.analyzer.dialect.effect.http;
 
 import dev.eoslint.analyzer.dialect.effect.call.CallObjects;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
-import dev.eoslint.analyzer.dialect.effect.idempotency.BodyKey;
+import dev.eoslint.analyzer.dialect.effect.call.RequestKeys;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import java.util.Optional;
@@ -35,7 +35,7 @@ record ApiOperation(String verb, String path, Optional<KeyHeader> keyHeader) {
       if (objects.mapOf(argument).isPresent()) {
         objects.addHeaders(argument, draft);
       }
-      if (BodyKey.in(argument, call.state()).isPresent()) {
+      if (RequestKeys.inBody(argument, call).isPresent()) {
         draft.body(argument);
       }
     }

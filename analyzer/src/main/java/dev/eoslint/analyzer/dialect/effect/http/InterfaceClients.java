@@ -4,10 +4,10 @@ import dev.eoslint.analyzer.dialect.effect.call.CallObjects;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
 import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
 import dev.eoslint.analyzer.dialect.effect.call.OperationName;
+import dev.eoslint.analyzer.dialect.effect.call.RequestKeys;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Receiver;
-import dev.eoslint.analyzer.dialect.effect.idempotency.BodyKey;
-import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.ThirdPartySemantics;
@@ -74,12 +74,12 @@ public record InterfaceClients(
   void reportOperation(String call, OperationName name, Invocation invocation) {
     Draft draft = Draft.empty();
     invocation.arguments().stream()
-        .filter(argument -> BodyKey.in(argument, invocation.state()).isPresent())
+        .filter(argument -> RequestKeys.inBody(argument, invocation).isPresent())
         .forEach(draft::body);
     reporter.happens(
         EffectKind.REMOTE_CALL,
         call,
-        name.judgement(invocation).with(draft.evidence(invocation)),
+        name.describe(invocation).carrying(draft.keys(invocation)),
         invocation);
   }
 
@@ -144,11 +144,11 @@ public record InterfaceClients(
   }
 
   void report(Draft draft, Invocation invocation) {
-    Judgement judgement = HttpJudgement.of(draft, invocation);
+    WriteDescription write = HttpRequests.describe(draft, invocation);
     for (String family : draft.family().map(List::of).orElse(OF_GENERATED_CLIENTS)) {
-      judgement = interceptors.considered(judgement, Optional.of(family), invocation);
+      write = interceptors.considered(write, Optional.of(family), invocation);
     }
-    reporter.happens(EffectKind.HTTP, draft.call().orElseThrow(), judgement, invocation);
+    reporter.happens(EffectKind.HTTP, draft.call().orElseThrow(), write, invocation);
   }
 
   private boolean isLazy(JavaType result) {

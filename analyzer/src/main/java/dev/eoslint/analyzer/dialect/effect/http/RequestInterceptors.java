@@ -1,11 +1,13 @@
 package dev.eoslint.analyzer.dialect.effect.http;
 
 import dev.eoslint.analyzer.dialect.effect.call.CallObjects;
+import dev.eoslint.analyzer.dialect.effect.call.Declarations;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
-import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyKeys;
+import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyKey;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
-import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
 import dev.eoslint.analyzer.dialect.effect.idempotency.KafkaTransactions;
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteOperation;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.Engine;
@@ -18,12 +20,9 @@ import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
-import dev.eoslint.analyzer.model.Effect.Repetition;
-import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.symbols.JavaProject;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -40,28 +39,36 @@ public final class RequestInterceptors implements LibrarySemantics {
 
   private final JavaProject project;
   private final Catalogue catalogue;
-  private final Map<String, Set<IdempotencyEvidence>> keysByFamily = new HashMap<>();
+  private final Map<String, Set<IdempotencyKey>> keysByFamily = new HashMap<>();
 
   /** Collects the keys while interceptors run. */
-  private Optional<Set<IdempotencyEvidence>> recording = Optional.empty();
+  private Optional<Set<IdempotencyKey>> recording = Optional.empty();
 
   public RequestInterceptors(JavaProject project, Catalogue catalogue) {
     this.project = project;
     this.catalogue = catalogue;
   }
 
-  /** Returns {@code judgement} with the keys that interceptors of {@code family} add. */
-  Judgement considered(Judgement judgement, Optional<String> family, Invocation request) {
-    boolean undecided =
-        judgement.repetition() == Repetition.UNDECIDED && KafkaTransactions.surround(request);
-    if (family.isEmpty()
-        || recording.isPresent()
-        || !(undecided || judgement.repetition() == Repetition.ADDS_ANOTHER_EFFECT)) {
-      return judgement;
+  /** Returns {@code write} with the keys that interceptors of {@code family} add. */
+  WriteDescription considered(WriteDescription write, Optional<String> family, Invocation request) {
+    boolean needsKey =
+        write.operation() == WriteOperation.ADD
+            || (write.operation() == WriteOperation.UNKNOWN && KafkaTransactions.surround(request));
+    return family.isEmpty() || recording.isPresent() || !needsKey
+        ? write
+        : write.carrying(keysByFamily.computeIfAbsent(family.get(), name -> keys(name, request)));
+  }
+
+  /**
+   * The client subscribes to what a reactive filter returns, which runs the functions of its chain.
+   */
+  @Override
+  public void observe(Invocation call) {
+    if (recording.isPresent() && call.isOn("reactor.core.publisher.Mono")) {
+      call.arguments().stream()
+          .filter(new CallObjects(call)::isClosure)
+          .forEach(function -> call.run(function, List.of(), Timing.MAYBE));
     }
-    List<IdempotencyEvidence> evidence = new ArrayList<>(judgement.evidence());
-    evidence.addAll(keysByFamily.computeIfAbsent(family.get(), name -> keys(name, request)));
-    return undecided ? judgement.keyedBy(evidence) : judgement.with(evidence);
   }
 
   @Override
@@ -74,17 +81,20 @@ public final class RequestInterceptors implements LibrarySemantics {
       invocation
           .argumentOrOpaque(0)
           .text()
-          .filter(IdempotencyNames::isExplicitKeyHeader)
+          .filter(
+              name ->
+                  IdempotencyNames.isExplicitKeyHeader(name)
+                      || Declarations.at(invocation).isKeyAnywhere(name))
           .map("the interceptor's header '%s'"::formatted)
-          .map(holder -> IdempotencyKeys.evidence(holder, key, invocation.site()))
+          .map(holder -> IdempotencyKey.of(holder, key, invocation))
           .ifPresent(recording.get()::add);
     }
     return Optional.empty();
   }
 
-  private Set<IdempotencyEvidence> keys(String family, Invocation request) {
+  private Set<IdempotencyKey> keys(String family, Invocation request) {
     InterceptorCode code = new InterceptorCode(family, project, catalogue);
-    Set<IdempotencyEvidence> keys = new LinkedHashSet<>();
+    Set<IdempotencyKey> keys = new LinkedHashSet<>();
     recording = Optional.of(keys);
     try {
       request.engine().attempt(engine -> run(code, engine));

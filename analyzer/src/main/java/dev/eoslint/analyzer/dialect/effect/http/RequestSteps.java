@@ -5,14 +5,17 @@ import dev.eoslint.analyzer.dialect.effect.call.CallOutcome;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
 import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
 import dev.eoslint.analyzer.dialect.effect.call.OperationName;
+import dev.eoslint.analyzer.dialect.effect.call.RequestKeys;
 import dev.eoslint.analyzer.dialect.effect.catalogue.RowStep;
-import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
+import dev.eoslint.analyzer.dialect.effect.guard.StoredReads;
+import dev.eoslint.analyzer.dialect.effect.idempotency.KafkaTransactions;
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
-import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.Effect.Basis;
 import dev.eoslint.analyzer.model.EffectKind;
 import java.util.List;
@@ -45,6 +48,7 @@ public record RequestSteps(
     switch (step.kind()) {
       case VERB -> verb(step);
       case URL -> objects.argument(step, 0).ifPresent(this::url);
+      case VARIABLES -> variables(step.operands().get(0).index());
       case HEADER -> objects.argument(step, 0).ifPresent(name -> header(name, step));
       case HEADERS -> headers(step);
       case CONDITION ->
@@ -109,8 +113,21 @@ public record RequestSteps(
     Optional<Draft> built = objects.draftOf(value);
     if (built.isPresent()) {
       built.get().url().ifPresent(draft::url);
+      built.get().urlVariables().ifPresent(draft::urlVariables);
     } else {
       draft.url(value);
+    }
+  }
+
+  private void variables(int first) {
+    List<AbstractValue> given = invocation.arguments().stream().skip(first).toList();
+    if (!given.isEmpty()) {
+      draft.urlVariables(
+          objects.mapOf(given.get(0)).isPresent()
+              ? given.get(0)
+              : invocation
+                  .state()
+                  .reference(new HeapObject.Sequence(given, true, Optional.empty())));
     }
   }
 
@@ -190,7 +207,7 @@ public record RequestSteps(
       Optional<Draft> built = filledIn(argument, step);
       if (built.isPresent()) {
         draft.add(built.get());
-      } else if (argument.text().isPresent()) {
+      } else if (argument instanceof AbstractValue.Scalar) {
         draft.url(argument);
       } else if (!step.text().isEmpty()) {
         draft.markUnseen();
@@ -222,9 +239,9 @@ public record RequestSteps(
     String call = EffectReporter.callOf(invocation);
     String holder = "the key passed to '%s'".formatted(call);
     if (LibraryName.IDEMPOTENCY_KEY_SETTER.matches(call)) {
-      draft.key(holder, key, invocation.site());
+      new RequestKeys(draft).key(holder, key, invocation.site());
     } else {
-      draft.uniqueId(holder, key, invocation.site());
+      new RequestKeys(draft).uniqueId(holder, key, invocation.site());
     }
   }
 
@@ -241,16 +258,23 @@ public record RequestSteps(
   private void send() {
 
     Optional<Draft.Deferred> deferred = draft.deferred();
-    Judgement judgement =
+    WriteDescription write =
         deferred
-            .map(Draft.Deferred::judgement)
-            .map(waiting -> waiting.with(draft.evidence(invocation)))
-            .orElseGet(() -> HttpJudgement.of(draft, invocation));
+            .map(Draft.Deferred::write)
+            .map(waiting -> draft.protecting(waiting, invocation))
+            .orElseGet(() -> HttpRequests.describe(draft, invocation));
     reporter.happens(
         deferred.map(Draft.Deferred::kind).orElse(EffectKind.HTTP),
         outcome.call(),
-        interceptors.considered(judgement, draft.family(), invocation),
+        interceptors.considered(write, draft.family(), invocation),
         invocation);
+    if (draft.verb().equals(Optional.of("GET"))
+        && draft.url().isPresent()
+        && KafkaTransactions.surround(invocation)) {
+      outcome.returns(
+          StoredReads.readFrom(
+              new RequestPath(draft, invocation.state()).place(), outcome.result(), invocation));
+    }
   }
 
   /** Calls an operation of a service; what it is given tells its name, or else the method does. */
@@ -258,7 +282,11 @@ public record RequestSteps(
     if (draft.isPartlyUnseen()) {
       outcome.report(
           EffectKind.REMOTE_CALL,
-          Judgement.undecided(Basis.UNKNOWN_CONTENT).keyedBy(draft.evidence(invocation)));
+          WriteDescription.unknown(
+                  OperationName.of(invocation.method()).mayAdd()
+                      ? Basis.UNKNOWN_CONTENT
+                      : Basis.UNKNOWN_EFFECT)
+              .carrying(draft.keys(invocation)));
       return;
     }
     String name =
@@ -269,16 +297,11 @@ public record RequestSteps(
                 .map(RequestSteps::simpleName)
                 .findFirst()
                 .orElse("");
-    Judgement judgement = OperationName.of(name).judgement(invocation);
-    boolean adds = judgement.repetition() == Effect.Repetition.ADDS_ANOTHER_EFFECT;
+    WriteDescription write = OperationName.of(name).describe(invocation);
+
     outcome.report(
         EffectKind.REMOTE_CALL,
-        interceptors.considered(
-            adds
-                ? judgement.with(draft.evidence(invocation))
-                : judgement.keyedBy(draft.evidence(invocation)),
-            draft.family(),
-            invocation));
+        interceptors.considered(draft.protecting(write, invocation), draft.family(), invocation));
   }
 
   private static String simpleName(String type) {

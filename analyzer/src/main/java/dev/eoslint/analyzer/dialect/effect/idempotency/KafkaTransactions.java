@@ -11,6 +11,12 @@ import java.util.stream.Stream;
 
 /** Finds the Kafka transactions around a call. In one, a name is no evidence of idempotency. */
 public final class KafkaTransactions {
+  /**
+   * The code of a topology whose application may ask for exactly-once. Its settings are often made
+   * after it.
+   */
+  public record Topology() implements Frame.EnclosingScope {}
+
   private KafkaTransactions() {}
 
   /** Returns whether the abort of a transaction repeats {@code call}. */
@@ -22,7 +28,11 @@ public final class KafkaTransactions {
   public static boolean surround(State state, Frame frame) {
     boolean begun = OpenTransactions.mayBeOpen(state);
     return Stream.of(frame, frame.onWaitingThread())
-        .anyMatch(each -> each.isIn(ScopeFact.class) || (begun && !open(state, each).isEmpty()));
+        .anyMatch(
+            each ->
+                each.isIn(ScopeFact.class)
+                    || each.isIn(Topology.class)
+                    || (begun && !open(state, each).isEmpty()));
   }
 
   /** What is left open when its loop ends was given up by an exception or a fenced producer. */

@@ -5,7 +5,7 @@ import dev.eoslint.analyzer.dialect.effect.guard.Check;
 import dev.eoslint.analyzer.dialect.effect.guard.Checks;
 import dev.eoslint.analyzer.dialect.effect.guard.Store;
 import dev.eoslint.analyzer.dialect.effect.guard.UnitOfWork;
-import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.State;
@@ -88,9 +88,9 @@ final class CascadedChildren {
     AbstractValue child =
         EntityWrites.entityIn(add.lastArgument().orElseGet(AbstractValue::opaque), add);
     WrittenEntity written = new WrittenEntity(child, Optional.empty(), false, mappings, add);
-    Judgement judgement = written.judgement();
+    WriteDescription write = written.describe();
     Store store = tableOf(written.type());
-    if (judgement.repetition() != Effect.Repetition.ADDS_ANOTHER_EFFECT
+    if (written.repetition() != Effect.Repetition.ADDS_ANOTHER_EFFECT
         || Checks.made(add.state()).stream().anyMatch(query -> query.store().is(store))
         || add.state().allStatuses(Saved.class).contains(new Saved(store))) {
       return;
@@ -105,7 +105,7 @@ final class CascadedChildren {
                 || !(managed || savedAfter.contains(List.of(added, owner))),
         EffectKind.ENTITY,
         parent.displayName() + "." + add.method(),
-        judgement,
+        write,
         LoadedEntities.atCaller(add, parent));
   }
 

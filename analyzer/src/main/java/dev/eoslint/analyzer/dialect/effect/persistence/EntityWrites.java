@@ -9,7 +9,7 @@ import dev.eoslint.analyzer.dialect.effect.guard.Checks;
 import dev.eoslint.analyzer.dialect.effect.guard.Store;
 import dev.eoslint.analyzer.dialect.effect.guard.StoreLog;
 import dev.eoslint.analyzer.dialect.effect.guard.Write;
-import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.AbstractValue.Opaque;
 import dev.eoslint.analyzer.engine.spi.Invocation;
@@ -176,11 +176,11 @@ public final class EntityWrites implements ThirdPartySemantics {
     }
     Draft draft = Draft.empty();
     draft.sql(CallObjects.constant(statement(text.get().strip(), entity)));
-    SqlJudgement sql = SqlJudgement.of(draft, invocation.state());
+    SqlWrite sql = SqlWrite.of(draft, invocation.state());
     String call = EffectReporter.callOf(invocation);
     AbstractValue count =
         sql.access(target.kind().domain(), call, invocation.derivedResult(), reporter, invocation);
-    return Optional.of(happens(target, sql.judgement(invocation), count, invocation));
+    return Optional.of(happens(target, sql.describe(invocation), count, invocation));
   }
 
   private static String statement(String text, String entity) {
@@ -203,13 +203,14 @@ public final class EntityWrites implements ThirdPartySemantics {
         !tracked && startsWith(operation, "persist", "insert") && !operation.contains("OrUpdate");
     WrittenEntity written = new WrittenEntity(entity, declared, persists, mappings, invocation);
     Store store = target.storeOf(declared.or(written::type));
-    Optional<Judgement> modified = loaded.saved(entity, store, invocation);
+    Optional<WriteDescription> modified = loaded.saved(entity, store, invocation);
     loaded.detached().saved(written.type().flatMap(JavaType::symbol), invocation.state());
     boolean updates = operation.startsWith("update");
-    Judgement judgement =
-        modified.orElseGet(() -> updates ? Judgement.undecided(Basis.CODE) : written.judgement());
+    WriteDescription write =
+        modified.orElseGet(
+            () -> updates ? WriteDescription.unknown(Basis.CODE) : written.describe());
     AbstractValue returned =
-        happens(modified.isPresent() ? target.asUpdate() : target, judgement, result, invocation);
+        happens(modified.isPresent() ? target.asUpdate() : target, write, result, invocation);
     if (!tracked) {
       Write.Kind kind =
           modified.isEmpty() && written.rejectsDuplicate() ? Write.Kind.UNIQUE_ROW : Write.Kind.ROW;
@@ -230,7 +231,7 @@ public final class EntityWrites implements ThirdPartySemantics {
         Write.of(target.storeOf(entity), Write.Kind.DELETE),
         EffectReporter.callOf(invocation),
         invocation);
-    return happens(target, Judgement.repeats(), invocation.derivedResult(), invocation);
+    return happens(target, WriteDescription.set(), invocation.derivedResult(), invocation);
   }
 
   private Optional<AbstractValue> onManager(Target target, Invocation invocation) {
@@ -253,7 +254,7 @@ public final class EntityWrites implements ThirdPartySemantics {
               ? Optional.empty()
               : Optional.of(
                   invocation.method().equals("upsert")
-                      ? happens(target, Judgement.repeats(), AbstractValue.opaque(), invocation)
+                      ? happens(target, WriteDescription.set(), AbstractValue.opaque(), invocation)
                       : delete(target, entity.typeIfOpaque(), invocation));
       case "find", "get" -> {
         Optional<JavaType> type = entity.text().map(invocation.frame().type()::named);
@@ -356,15 +357,15 @@ public final class EntityWrites implements ThirdPartySemantics {
   }
 
   private AbstractValue happens(
-      Target target, Judgement judgement, AbstractValue result, Invocation invocation) {
+      Target target, WriteDescription write, AbstractValue result, Invocation invocation) {
     String call = EffectReporter.callOf(invocation);
     if (target.waits().isEmpty()) {
-      reporter.happens(target.kind(), call, judgement, invocation);
+      reporter.happens(target.kind(), call, write, invocation);
       return result;
     }
     Draft draft = Draft.empty();
     draft.call(call);
-    draft.defer(target.kind(), judgement);
+    draft.defer(target.kind(), write);
     boolean mutiny =
         target.waits().get().startsWith("io.quarkus.") || target.waits().get().contains(".mutiny.");
     return new CallObjects(invocation).created(mutiny ? UNI : MONO, draft);

@@ -1,7 +1,7 @@
 package dev.eoslint.analyzer.dialect.effect.persistence;
 
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
-import dev.eoslint.analyzer.dialect.effect.idempotency.Randomness;
+import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
 import dev.eoslint.analyzer.dialect.effect.sql.InsertedRow;
 import dev.eoslint.analyzer.dialect.effect.sql.Statement;
 import dev.eoslint.analyzer.dialect.effect.sql.StatementShape;
@@ -38,7 +38,7 @@ record InsertedKey(Statement statement, StatementShape shape, Draft draft, Invoc
                     generatorOf(column).isPresent()
                         || isOmitted(column)
                         || valueOf(column)
-                            .filter(it -> KeyOrigins.isUntraced(it, call.state()))
+                            .filter(it -> ValueOrigins.of(it, call.state()).isUntraced())
                             .isPresent())
             .isPresent();
   }
@@ -79,12 +79,18 @@ record InsertedKey(Statement statement, StatementShape shape, Draft draft, Invoc
   }
 
   private Optional<String> generatorOf(String column) {
-    return Optional.ofNullable(statement.row().generators().get(column))
-        .or(() -> valueOf(column).flatMap(this::generatorOf));
+    return originsOf(column).generator();
   }
 
   private Optional<String> generatorOf(AbstractValue value) {
-    return Randomness.of(value).or(() -> PlainObjects.generator(value, call.state()));
+    return ValueOrigins.of(value, call.state()).generator();
+  }
+
+  ValueOrigins originsOf(String column) {
+    return Optional.ofNullable(statement.row().generators().get(column))
+        .map(ValueOrigins::generatedBy)
+        .orElseGet(
+            () -> ValueOrigins.of(valueOf(column).orElseGet(AbstractValue::opaque), call.state()));
   }
 
   private Optional<AbstractValue> valueOf(String column) {
@@ -97,7 +103,10 @@ record InsertedKey(Statement statement, StatementShape shape, Draft draft, Invoc
     return spoiledBy(this::changes).isPresent();
   }
 
-  /** An offset still marks a record after a crash, so the search judges a mark under any key. */
+  /**
+   * An offset changes only on a retry topic, which the model checker simulates. Here it counts only
+   * in a conflict target.
+   */
   private boolean changes(String column) {
     return generatorOf(column)
         .filter(

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.effect.persistence;
 
+import dev.eoslint.analyzer.dialect.effect.sql.SqlClassifier;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.ir.Expression;
@@ -45,12 +46,35 @@ record JooqStatements(Site site, Frame frame) {
 
   /** Returns the statement that the call at {@code site} executes, if all of it is understood. */
   Optional<String> text() {
-    List<Call> chain = Syntax.receiverAt(site, frame).map(JooqStatements::chain).orElse(List.of());
+    return Syntax.receiverAt(site, frame).flatMap(this::textOf);
+  }
+
+  /**
+   * Returns the statement that the call at {@code site} is given, as an inherited {@code
+   * execute(query)} is.
+   */
+  Optional<String> textOfArgument() {
+    return Syntax.expressionsAround(site, frame).stream()
+        .filter(call -> call.site().equals(site))
+        .flatMap(call -> Syntax.argumentsOf(call).stream())
+        .findFirst()
+        .flatMap(this::textOf);
+  }
+
+  private Optional<String> textOf(Expression query) {
+    List<Call> chain =
+        chain(
+            query
+                .simpleName()
+                .flatMap(name -> Syntax.initialiserOf(name, site, frame))
+                .orElse(query));
     for (int index = 0; index < chain.size(); index++) {
       Call start = chain.get(index);
       List<Call> clauses = chain.subList(index + 1, chain.size());
       if (start.name().equals("insertInto")) {
-        return first(start).flatMap(table -> insert(table, start, clauses));
+        return first(start)
+            .flatMap(table -> insert(table, start, clauses))
+            .or(() -> insertOfUnknownRow(start, clauses));
       } else if (start.name().equals("update")) {
         return first(start).flatMap(table -> update(table, clauses));
       }
@@ -88,6 +112,16 @@ record JooqStatements(Site site, Frame frame) {
         .map(
             names ->
                 "INSERT INTO %s (%s) VALUES (%s)%s".formatted(table, names, values, returning));
+  }
+
+  /**
+   * {@code set(record)} hides the columns, but only a clause such as {@code onConflict} provides
+   * for a repetition.
+   */
+  private Optional<String> insertOfUnknownRow(Call start, List<Call> clauses) {
+    return clauses.stream().anyMatch(clause -> clause.name().startsWith("on"))
+        ? Optional.empty()
+        : Optional.of("INSERT INTO %s %s".formatted(first(start).orElse(""), SqlClassifier.HOLE));
   }
 
   private Optional<String> update(String table, List<Call> clauses) {

@@ -9,7 +9,7 @@ import dev.eoslint.analyzer.dialect.effect.guard.StoreLog;
 import dev.eoslint.analyzer.dialect.effect.guard.UnitOfWork;
 import dev.eoslint.analyzer.dialect.effect.guard.Write;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
-import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.AbstractValue.Opaque;
 import dev.eoslint.analyzer.engine.domain.Frame;
@@ -50,11 +50,13 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
 
   private final DetachedEntities detached = new DetachedEntities();
   private final CascadedChildren children;
+  private final EmbeddedLists lists;
 
   public LoadedEntities(EntityMappings mappings, EffectReporter reporter) {
     this.mappings = mappings;
     this.reporter = reporter;
     this.children = new CascadedChildren(mappings, reporter);
+    this.lists = new EmbeddedLists(reporter.ledger());
   }
 
   DetachedEntities detached() {
@@ -65,6 +67,7 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
   public void observe(Invocation invocation) {
     detached.given(invocation);
     children.observe(invocation);
+    lists.observe(invocation).forEach(list -> invocation.state().addFact(new Modified(list)));
   }
 
   @Override
@@ -142,6 +145,7 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
   public Set<Integer> fieldRead(Opaque owner, String field, State state) {
     Optional<Check> column = column(owner, field, state);
     column.ifPresent(it -> children.read(it, owner.type().flatMap(JavaType::symbol).orElseThrow()));
+    column.ifPresent(it -> lists.read(it, owner.type().flatMap(JavaType::symbol).orElseThrow()));
     return column.map(it -> Set.of(Checks.label(it, state))).orElseGet(Set::of);
   }
 
@@ -171,7 +175,7 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
           () -> savedExplicitly.contains(column),
           EffectKind.SQL,
           EffectReporter.callOf(assignment),
-          judgement(column),
+          describe(column),
           atCaller(assignment));
     }
   }
@@ -208,7 +212,7 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
   }
 
   /** Returns the read-modify-write that saving {@code entity} completes, if there is one. */
-  Optional<Judgement> saved(AbstractValue entity, Store store, Invocation save) {
+  Optional<WriteDescription> saved(AbstractValue entity, Store store, Invocation save) {
     State state = save.state();
     children.saved(store, state);
     List<Check> modified =
@@ -233,7 +237,7 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
                                 read.store().is(store)
                                     && read.column().equals(Optional.of(field.getKey()))
                                     && accumulates(read, field.getValue(), save)));
-    return Stream.concat(modified.stream(), copied).findFirst().map(LoadedEntities::judgement);
+    return Stream.concat(modified.stream(), copied).findFirst().map(LoadedEntities::describe);
   }
 
   /** Returns whether the assignments to {@code entity} were already recorded one by one. */
@@ -241,8 +245,8 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
     return query(entity, state).isPresent();
   }
 
-  private static Judgement judgement(Check column) {
-    return Judgement.readModifyWrite("'" + column.column().orElseThrow() + "'");
+  private static WriteDescription describe(Check column) {
+    return WriteDescription.set().rewriting(column.column().map(name -> "'" + name + "'"));
   }
 
   /** Collections change in place, which no assignment shows. */

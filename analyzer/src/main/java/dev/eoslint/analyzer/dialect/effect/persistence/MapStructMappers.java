@@ -152,6 +152,10 @@ public record MapStructMappers(EntityMappings mappings) implements ThirdPartySem
     return source
         .symbol()
         .map(type -> type.field(property).isPresent() || !type.methods(getter, 0).isEmpty())
-        .orElseGet(() -> !source.name().startsWith("java.lang."));
+        .orElseGet(
+            () ->
+                !(source.name().startsWith("java.")
+                        || Character.isLowerCase(source.simpleName().charAt(0)))
+                    || source.name().endsWith("Map"));
   }
 }

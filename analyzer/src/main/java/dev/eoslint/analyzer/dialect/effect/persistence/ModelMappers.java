@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.ThirdPartySemantics;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
+import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.Locale;
@@ -24,16 +25,36 @@ public record ModelMappers(EntityMappings mappings) implements ThirdPartySemanti
     if (!call.calls(MAPPER, "map")) {
       return Optional.empty();
     }
-    Optional<TypeSymbol> source =
-        call.argument(0).flatMap(AbstractValue::typeIfOpaque).flatMap(JavaType::symbol);
+    AbstractValue source = call.argumentOrOpaque(0);
     return call.argument(1)
         .flatMap(AbstractValue::text)
         .map(call.frame().type()::named)
         .flatMap(JavaType::symbol)
-        .filter(target -> source.filter(type -> lacksIdentifier(type, target)).isPresent())
+        .filter(
+            target ->
+                hasNullIdentifier(source, target, call.state())
+                    || call.state()
+                        .projectTypeOf(source)
+                        .filter(type -> lacksIdentifier(type, target))
+                        .isPresent())
         .map(
             target ->
                 call.state().reference(new Instance(target, Map.of(), Optional.of(call.site()))));
+  }
+
+  private boolean hasNullIdentifier(AbstractValue source, TypeSymbol target, State state) {
+    return mappings
+        .of(target)
+        .identifierField()
+        .flatMap(
+            id ->
+                state
+                    .object(source, Instance.class)
+                    .filter(made -> made.isCreated() && made.type().field(id).isPresent())
+                    .map(made -> made.fields().getOrDefault(id, new AbstractValue.Null()))
+                    .or(() -> PlainObjects.replacement(source, id, state)))
+        .filter(AbstractValue.Null.class::isInstance)
+        .isPresent();
   }
 
   /** The default strategy matches parts of names, so {@code orderId} can end up in {@code id}. */

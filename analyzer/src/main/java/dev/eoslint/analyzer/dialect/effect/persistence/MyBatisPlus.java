@@ -76,7 +76,7 @@ public record MyBatisPlus(
       // A query is a lookup of the entity, like those that the mapper inherits.
       return own.filter(
               draft ->
-                  SqlJudgement.of(draft, call.state()).statement().repetition()
+                  SqlWrite.of(draft, call.state()).statement().repetition()
                       != Repetition.READS_ONLY)
           .map(draft -> executions.execute(draft, EffectReporter.callOf(call), result, call));
     } else if (repository.declared(call).isPresent()) {
@@ -147,7 +147,7 @@ public record MyBatisPlus(
   private static String assignment(Invocation call) {
     if (call.method().equals("setSql")) {
       return call.arguments().stream()
-          .map(argument -> SqlJudgement.text(argument.asValue()))
+          .map(argument -> SqlWrite.text(argument.asValue()))
           .filter(text -> text.contains("="))
           .findFirst()
           .map(text -> text.replaceAll("\\{\\d+}", "?"))

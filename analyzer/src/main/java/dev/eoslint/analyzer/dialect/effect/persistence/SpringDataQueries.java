@@ -5,12 +5,13 @@ import dev.eoslint.analyzer.dialect.effect.call.DocumentUpdates;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
 import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
 import dev.eoslint.analyzer.dialect.effect.call.FieldUses;
+import dev.eoslint.analyzer.dialect.effect.call.OperationName;
 import dev.eoslint.analyzer.dialect.effect.guard.Check;
 import dev.eoslint.analyzer.dialect.effect.guard.Checks;
 import dev.eoslint.analyzer.dialect.effect.guard.Store;
 import dev.eoslint.analyzer.dialect.effect.guard.Write;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
-import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
 import dev.eoslint.analyzer.dialect.effect.sql.StatementShape;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
@@ -36,7 +37,7 @@ record SpringDataQueries(EffectReporter reporter) {
       RepositoryType repository, MethodSymbol method, Invocation invocation) {
     String call = repository.name() + "." + invocation.method();
     EffectKind kind = repository.kind() == EffectKind.DOCUMENT ? EffectKind.NOSQL : EffectKind.SQL;
-    Optional<Judgement> change = changeBy(method, invocation);
+    Optional<WriteDescription> change = changeBy(method, invocation);
     if (change.isPresent()) {
       reporter.happens(kind, call, change.get(), invocation);
       reporter.writes(Write.of(storeOf(repository), Write.Kind.ROW), call, invocation);
@@ -53,8 +54,8 @@ record SpringDataQueries(EffectReporter reporter) {
     Draft draft = Draft.empty();
     draft.sql(value(query.get(), "value", method, invocation));
     StatementExecutions.bind(method, invocation, draft);
-    SqlJudgement sql = SqlJudgement.of(draft, invocation.state());
-    reporter.happens(kind, call, sql.judgement(invocation), invocation);
+    SqlWrite sql = SqlWrite.of(draft, invocation.state());
+    reporter.happens(kind, call, sql.describe(invocation), invocation);
     AbstractValue result = CallObjects.typed(method, invocation);
     return Optional.of(sql.access(repository.kind().domain(), call, result, reporter, invocation));
   }
@@ -64,9 +65,9 @@ record SpringDataQueries(EffectReporter reporter) {
   }
 
   /**
-   * Judges a method that writes because of an annotation, though its name may begin with "find".
+   * Describes a method that writes because of an annotation, though its name may begin with "find".
    */
-  private static Optional<Judgement> changeBy(MethodSymbol method, Invocation invocation) {
+  private static Optional<WriteDescription> changeBy(MethodSymbol method, Invocation invocation) {
     Optional<Annotation> update =
         annotation(method, "Update")
             .filter(
@@ -81,11 +82,17 @@ record SpringDataQueries(EffectReporter reporter) {
                 .filter("true"::equals)
                 .isPresent();
     return deletes
-        ? Optional.of(Judgement.repeats())
-        : annotation(method, "Procedure").map(procedure -> Judgement.undecided(Basis.UNKNOWN_CODE));
+        ? Optional.of(WriteDescription.set())
+        : annotation(method, "Procedure")
+            .map(
+                procedure ->
+                    WriteDescription.unknown(
+                        OperationName.of(invocation.method()).mayAdd()
+                            ? Basis.UNKNOWN_CODE
+                            : Basis.UNKNOWN_EFFECT));
   }
 
-  private static Judgement ofDocuments(
+  private static WriteDescription ofDocuments(
       Annotation update, MethodSymbol method, Invocation invocation) {
     Draft change = Draft.empty();
     text(update, "value", method, invocation)
@@ -101,7 +108,7 @@ record SpringDataQueries(EffectReporter reporter) {
       // The name holds a condition that the update may end.
       new FieldUses(filter).note(FieldUses.Use.COMPARED, AbstractValue.opaque());
     }
-    return DocumentUpdates.judge(change, filter, invocation);
+    return DocumentUpdates.describe(change, filter, /* upserts= */ false, invocation);
   }
 
   private static Optional<String> text(

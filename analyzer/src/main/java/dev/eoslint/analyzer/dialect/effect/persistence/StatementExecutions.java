@@ -48,8 +48,8 @@ public record StatementExecutions(EffectReporter reporter) {
    * @return the result, on which decisions can be recognised
    */
   AbstractValue execute(Draft draft, String call, AbstractValue result, Invocation invocation) {
-    SqlJudgement sql = SqlJudgement.of(draft, invocation.state());
-    reporter.happens(EffectKind.SQL, call, sql.judgement(invocation), invocation);
+    SqlWrite sql = SqlWrite.of(draft, invocation.state());
+    reporter.happens(EffectKind.SQL, call, sql.describe(invocation), invocation);
     return sql.access(FailureDomain.RELATIONAL_DATABASE, call, result, reporter, invocation);
   }
 

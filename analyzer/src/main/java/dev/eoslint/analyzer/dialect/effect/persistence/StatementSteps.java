@@ -6,7 +6,7 @@ import dev.eoslint.analyzer.dialect.effect.call.Draft;
 import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
 import dev.eoslint.analyzer.dialect.effect.call.PendingWrites;
 import dev.eoslint.analyzer.dialect.effect.catalogue.RowStep;
-import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Scalars;
 import dev.eoslint.analyzer.engine.spi.Engine;
@@ -15,7 +15,6 @@ import dev.eoslint.analyzer.engine.state.ConfigMap;
 import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
 import dev.eoslint.analyzer.engine.state.Sequences;
 import dev.eoslint.analyzer.model.Effect;
-import dev.eoslint.analyzer.model.Effect.Basis;
 import dev.eoslint.analyzer.model.EffectKind;
 import java.util.List;
 import java.util.Optional;
@@ -153,19 +152,16 @@ public record StatementSteps(
     if (invocation.arguments().stream().anyMatch(objects::isKeyHolder)) {
       draft.mark(Draft.Mark.GENERATED_KEY);
     }
-    SqlJudgement sql = SqlJudgement.of(draft, invocation.state());
+    SqlWrite sql = SqlWrite.of(draft, invocation.state());
     EffectKind kind = outcome.kind().orElse(EffectKind.SQL);
-    Judgement judgement = sql.judgement(invocation);
-    if (kind == EffectKind.NOSQL && judgement.basis() == Basis.UNKNOWN_SCHEMA) {
-      // An insert of CQL always names the primary key, and overwrites its row.
-      judgement = judgement.basedOn(Basis.CODE);
-    }
-    outcome.report(kind, judgement);
+    WriteDescription write =
+        kind == EffectKind.NOSQL ? sql.describeCql(invocation) : sql.describe(invocation);
+    outcome.report(kind, write);
     outcome.returns(
         sql.access(kind.domain(), outcome.call(), outcome.result(), reporter, invocation));
     if (outcome.waitsAsCheck()) {
       // The answer replaces the publisher that would have carried the effect to its subscriber.
-      reporter.happens(kind, outcome.call(), judgement, invocation);
+      reporter.happens(kind, outcome.call(), write, invocation);
     }
   }
 

@@ -5,8 +5,11 @@ import dev.eoslint.analyzer.dialect.effect.guard.Checks;
 import dev.eoslint.analyzer.dialect.effect.guard.DuplicateKeys;
 import dev.eoslint.analyzer.dialect.effect.guard.Replacements;
 import dev.eoslint.analyzer.dialect.effect.guard.Store;
-import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
-import dev.eoslint.analyzer.dialect.effect.idempotency.Randomness;
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteJudge;
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteOperation;
+import dev.eoslint.analyzer.dialect.effect.origin.Origin;
+import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
@@ -60,13 +63,14 @@ final class WrittenEntity {
     return type.map(JavaType::of);
   }
 
-  Judgement judgement() {
+  WriteDescription describe() {
     return switch (mapping.identifier()) {
       case UNKNOWN ->
-          Judgement.undecided(
-              isLoaded() || DuplicateKeys.areCaught(invocation)
-                  ? Basis.SEEMS_REPEATABLE
-                  : Basis.UNKNOWN_ID);
+          WriteDescription.unknown(
+                  isLoaded() || DuplicateKeys.areCaught(invocation)
+                      ? Basis.SEEMS_REPEATABLE
+                      : Basis.UNKNOWN_ID)
+              .guardedBy(earlierDeletes());
       case GENERATED -> underGeneratedIdentifier();
       case GIVEN_IF_MISSING ->
           isNew()
@@ -76,9 +80,13 @@ final class WrittenEntity {
     };
   }
 
+  Effect.Repetition repetition() {
+    return WriteJudge.judge(describe()).repetition();
+  }
+
   /** Returns whether saving it again fails. Merging an entity with an assigned id never does. */
   boolean rejectsDuplicate() {
-    return switch (judgement().repetition()) {
+    return switch (repetition()) {
       case ADDS_ANOTHER_EFFECT ->
           hasStableUniqueKey() || (mayViolateKey() && DuplicateKeys.areCaught(invocation));
       case ADDS_OR_FAILS -> true;
@@ -124,7 +132,21 @@ final class WrittenEntity {
     return state;
   }
 
-  private Judgement adds(String what) {
+  /** Describes an insert under an id that the store generates. */
+  private WriteDescription adds(String what) {
+    return withOtherKeys(WriteDescription.of(WriteOperation.INSERT, harm(what)));
+  }
+
+  private String harm(String what) {
+    return "a retry " + what + (lacksKey() ? " and " + TableKeys.NO_KEY : "");
+  }
+
+  private List<IdempotencyEvidence> earlierDeletes() {
+    return Replacements.evidence(
+        EntityMappings.storeOf(type(), Optional.empty()), invocation.state());
+  }
+
+  private WriteDescription withOtherKeys(WriteDescription write) {
     List<IdempotencyEvidence> evidence = new ArrayList<>();
     if (hasStableUniqueKey()) {
       evidence.add(
@@ -132,12 +154,9 @@ final class WrittenEntity {
               invocation.site(), "another column of the entity is unique", true));
     }
     DuplicateKeys.evidence(invocation).filter(caught -> mayViolateKey()).ifPresent(evidence::add);
-    evidence.addAll(
-        Replacements.evidence(
-            EntityMappings.storeOf(type(), Optional.empty()), invocation.state()));
-    String schema = lacksKey() ? " and " + TableKeys.NO_KEY : "";
-    return Judgement.adds("a retry " + what + schema)
-        .with(evidence)
+    return write
+        .guardedBy(evidence)
+        .guardedBy(earlierDeletes())
         .basedOn(lacksKey() ? Basis.SCHEMA_WITHOUT_KEY : Basis.CODE);
   }
 
@@ -145,7 +164,7 @@ final class WrittenEntity {
   boolean reliesOnUndeclaredKey() {
     return mapping.uniqueKeys().isEmpty()
         && !mapping.hasNoOtherKey()
-        && judgement().repetition() == Effect.Repetition.ADDS_ANOTHER_EFFECT;
+        && repetition() == Effect.Repetition.ADDS_ANOTHER_EFFECT;
   }
 
   private boolean lacksKey() {
@@ -158,7 +177,9 @@ final class WrittenEntity {
   }
 
   private boolean changes(List<String> key) {
-    return key.stream().flatMap(this::valuesOf).anyMatch(value -> Randomness.of(value).isPresent())
+    return key.stream()
+            .flatMap(this::valuesOf)
+            .anyMatch(value -> ValueOrigins.of(value, invocation.state()).changesOnRetry())
         || key.stream().anyMatch(this::isStamped);
   }
 
@@ -188,17 +209,24 @@ final class WrittenEntity {
   /** A column that is left null conflicts with no row. */
   private boolean isUntraced(String field) {
     return (isCreatedHere() && valuesOf(field).findAny().isEmpty())
-        || valuesOf(field).anyMatch(value -> KeyOrigins.isUntraced(value, invocation.state()));
+        || valuesOf(field)
+            .anyMatch(
+                value ->
+                    value.references().isEmpty()
+                        && ValueOrigins.of(value, invocation.state()).isUntraced());
   }
 
-  private Judgement underGeneratedIdentifier() {
-    if (persists || isNew() || randomIdentifier().isPresent()) {
+  private WriteDescription underGeneratedIdentifier() {
+    if (persists || isNew() || identifier().changesOnRetry()) {
       return adds("inserts a second row because '%s' has a generated id".formatted(name()));
     }
     return isFoundOrCreated() && hasStableUniqueKey()
-        ? Judgement.repeats()
-        : Judgement.undecided(
-            isLoaded() || isCreatedHere() || hasStableUniqueKey() ? Basis.CODE : Basis.UNKNOWN_ID);
+        ? WriteDescription.set()
+        : WriteDescription.unknown(
+                isLoaded() || isCreatedHere() || hasStableUniqueKey()
+                    ? Basis.CODE
+                    : Basis.UNKNOWN_ID)
+            .guardedBy(earlierDeletes());
   }
 
   /** A lookup by status may miss the row in a retry, and a key that is left null stops nothing. */
@@ -213,15 +241,19 @@ final class WrittenEntity {
                             field -> valuesOf(field).anyMatch(it -> !it.sources().isEmpty())));
   }
 
-  private Judgement underAssignedIdentifier() {
-    Optional<String> random = randomIdentifier();
-    if (random.isPresent()) {
-      return adds(
-          "inserts a second row because the id of '%s' is '%s'".formatted(name(), random.get()));
-    }
-    return alwaysInserts()
-        ? Judgement.fails().with(DuplicateKeys.evidence(invocation).stream().toList())
-        : Judgement.repeats();
+  private WriteDescription underAssignedIdentifier() {
+    WriteDescription write =
+        WriteDescription.of(alwaysInserts() ? WriteOperation.INSERT : WriteOperation.UPSERT)
+            .under(
+                new WriteDescription.Key(
+                    identifier(),
+                    generator ->
+                        harm(
+                            "inserts a second row because the id of '%s' is '%s'"
+                                .formatted(name(), generator))));
+    return identifier().changesOnRetry()
+        ? withOtherKeys(write)
+        : write.guardedBy(DuplicateKeys.evidence(invocation));
   }
 
   /**
@@ -232,13 +264,17 @@ final class WrittenEntity {
     return isCreatedHere() && (persists || mapping.alwaysNew());
   }
 
-  private Optional<String> randomIdentifier() {
-    return isCreatedHere()
-        ? identifiers()
-            .findFirst()
-            .flatMap(id -> Randomness.partOf(id, invocation.state()))
-            .flatMap(Randomness::of)
-        : Optional.empty();
+  /** An entity that the code does not create has the id of the record or row that it comes from. */
+  private ValueOrigins identifier() {
+    return (isCreatedHere() ? identifiers().findFirst() : replacedIdentifier())
+        .map(id -> ValueOrigins.ofContent(id, invocation.state()))
+        .orElse(ValueOrigins.of(Origin.RECORD));
+  }
+
+  private Optional<AbstractValue> replacedIdentifier() {
+    return mapping
+        .identifierField()
+        .flatMap(id -> PlainObjects.replacement(entity, id, invocation.state()));
   }
 
   /** Saving what a query has returned updates its row. A map or a stream can hide that origin. */
@@ -249,7 +285,9 @@ final class WrittenEntity {
   }
 
   private boolean isNew() {
-    return isCreatedHere() && identifiers().allMatch(AbstractValue.Null.class::isInstance);
+    return isCreatedHere()
+        ? identifiers().allMatch(AbstractValue.Null.class::isInstance)
+        : replacedIdentifier().filter(AbstractValue.Null.class::isInstance).isPresent();
   }
 
   /** False for find-or-create, where a retry finds the row. */

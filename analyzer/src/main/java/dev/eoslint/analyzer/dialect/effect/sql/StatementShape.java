@@ -160,4 +160,19 @@ public final class StatementShape {
   private List<String> head() {
     return words.contains("where") ? words.subList(0, words.indexOf("where")) : words;
   }
+
+  /** Returns whether it is a query for the next value of a sequence. */
+  public boolean drawsFromSequence() {
+    return !writes()
+        && (unqualified(words).contains("nextval")
+            || Collections.indexOfSubList(words, List.of("next", "value", "for")) >= 0);
+  }
+
+  /** Returns the stored procedure that it calls. */
+  public Optional<String> procedure() {
+    return unqualified(words).stream()
+        .dropWhile(word -> !Set.of("call", "exec", "execute", "begin").contains(word))
+        .skip(1)
+        .findFirst();
+  }
 }

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.dialect.effect.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteJudge;
 import dev.eoslint.analyzer.model.Effect.Repetition;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,6 +26,7 @@ class OperationNameTest {
     "'', UNDECIDED"
   })
   void wordsOfTheNameDecide(String name, Repetition expected) {
-    assertThat(OperationName.of(name).judgement().repetition()).isEqualTo(expected);
+    assertThat(WriteJudge.judge(OperationName.of(name).describe()).repetition())
+        .isEqualTo(expected);
   }
 }

@@ -1,7 +1,9 @@
 package dev.eoslint.analyzer.dialect.effect.persistence;
 
+import dev.eoslint.analyzer.dialect.effect.call.CallObjects;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
 import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
+import dev.eoslint.analyzer.dialect.effect.call.OperationName;
 import dev.eoslint.analyzer.dialect.effect.guard.Check;
 import dev.eoslint.analyzer.dialect.effect.guard.Checks;
 import dev.eoslint.analyzer.dialect.effect.guard.Computed;
@@ -10,11 +12,13 @@ import dev.eoslint.analyzer.dialect.effect.guard.Replacements;
 import dev.eoslint.analyzer.dialect.effect.guard.Store;
 import dev.eoslint.analyzer.dialect.effect.guard.StoreLog;
 import dev.eoslint.analyzer.dialect.effect.guard.Write;
-import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyKeys;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
-import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
 import dev.eoslint.analyzer.dialect.effect.idempotency.KafkaTransactions;
-import dev.eoslint.analyzer.dialect.effect.idempotency.Randomness;
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteJudge;
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteOperation;
+import dev.eoslint.analyzer.dialect.effect.origin.Label;
+import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
 import dev.eoslint.analyzer.dialect.effect.sql.SqlClassifier;
 import dev.eoslint.analyzer.dialect.effect.sql.Statement;
 import dev.eoslint.analyzer.dialect.effect.sql.StatementShape;
@@ -22,6 +26,7 @@ import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
 import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.Effect.Basis;
 import dev.eoslint.analyzer.model.Effect.Repetition;
 import dev.eoslint.analyzer.model.FailureDomain;
@@ -33,41 +38,43 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Judges SQL statements by their text, their parameters and the handlers around them. */
-public record SqlJudgement(Statement statement, StatementShape shape, Draft draft) {
+/** Describes SQL statements by their text, their parameters and the handlers around them. */
+public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
 
-  /** Judges a call of an unknown client whose first argument is recognizably SQL. */
-  public static Optional<Judgement> ofArguments(Invocation call) {
+  /** Describes a call of an unknown client whose first argument is recognizably SQL. */
+  public static Optional<WriteDescription> ofArguments(Invocation call) {
     if (call.arguments().isEmpty()) {
       return Optional.empty();
     }
     Draft draft = Draft.empty();
-    draft.sql(call.arguments().get(0));
+    draft.sql(
+        new JooqStatements(call.site(), call.frame())
+            .textOfArgument()
+            .map(CallObjects::constant)
+            .orElse(call.arguments().get(0)));
     draft.parameters(call.arguments().subList(1, call.arguments().size()));
     return Optional.of(of(draft, call.state()))
         .filter(sql -> sql.statement.table().isPresent())
-        .map(sql -> sql.judgement(call));
+        .map(sql -> sql.describe(call));
   }
 
-  static SqlJudgement of(Draft draft, State state) {
+  static SqlWrite of(Draft draft, State state) {
     List<String> texts = draft.sql().map(sql -> texts(sql, state)).orElseGet(List::of);
     if (draft.has(Draft.Mark.QUERY)) {
       // A query reads, unless the start of its text shows something else.
       String hole = String.valueOf(SqlClassifier.HOLE);
       texts = texts.stream().map(it -> it.startsWith(hole) ? "SELECT " + it : it).toList();
     }
-    return new SqlJudgement(
+    return new SqlWrite(
         SqlClassifier.classify(texts), new StatementShape(String.join(" ", texts)), draft);
   }
 
-  Judgement judgement(Invocation invocation) {
-    Judgement judged =
-        writtenBack(invocation)
-            .map(column -> Judgement.readModifyWrite("'" + column + "'"))
-            .orElseGet(() -> judged(invocation));
+  WriteDescription describe(Invocation invocation) {
+    WriteDescription write =
+        operation(invocation).rewriting(writtenBack(invocation).map(column -> "'" + column + "'"));
     List<IdempotencyEvidence> evidence = new ArrayList<>();
     guard(invocation)
-        .map(guard -> IdempotencyKeys.condition(guard, invocation.site()))
+        .map(guard -> WriteDescription.conditionOn(guard, invocation.site()))
         .ifPresent(evidence::add);
     if (statement.insert().isPresent() || lacksKey(invocation)) {
       DuplicateKeys.evidence(invocation)
@@ -77,7 +84,33 @@ public record SqlJudgement(Statement statement, StatementShape shape, Draft draf
           Replacements.evidence(
               Store.of(FailureDomain.RELATIONAL_DATABASE, table()), invocation.state()));
     }
-    return judged.with(evidence);
+    return write.guardedBy(evidence);
+  }
+
+  /**
+   * An insert of CQL is an upsert. Its key is taken to be the column that is named like one, or
+   * else the first.
+   */
+  WriteDescription describeCql(Invocation call) {
+    List<String> columns = statement.row().columns();
+    if (!shape.inserts() || columns.isEmpty()) {
+      return describe(call);
+    }
+    InsertedKey row = key(call);
+    ValueOrigins key =
+        row.originsOf(
+            columns.stream().filter(Guess.KEY_COLUMN::matches).findFirst().orElse(columns.get(0)));
+    // A time or a random id in another column may be a clustering key.
+    return !key.changesOnRetry()
+            && statement.insert().isPresent()
+            && columns.stream().anyMatch(column -> row.originsOf(column).changesOnRetry())
+        ? WriteDescription.unknown(Basis.SEEMS_REPEATABLE)
+        : WriteDescription.of(WriteOperation.UPSERT).under(rowKey(key));
+  }
+
+  private static WriteDescription.Key rowKey(ValueOrigins origins) {
+    return new WriteDescription.Key(
+        origins, "a retry inserts a second row because '%s' generates its key"::formatted);
   }
 
   /** In a Kafka transaction, a condition counts only if the statement changes what it tests. */
@@ -105,7 +138,7 @@ public record SqlJudgement(Statement statement, StatementShape shape, Draft draf
     return Stream.concat(
             Computed.operandsOf(draft.attributes().values(), state)
                 .filter(read -> read.store().is(table)),
-            PlainObjects.accumulated(state).filter(read -> read.store().mayBe(table)))
+            Computed.accumulated(state).filter(read -> read.store().mayBe(table)))
         .flatMap(read -> read.column().stream())
         .filter(column -> shape.assigns(column) && !testsState(invocation))
         .findFirst();
@@ -118,7 +151,9 @@ public record SqlJudgement(Statement statement, StatementShape shape, Draft draf
       AbstractValue result,
       EffectReporter reporter,
       Invocation invocation) {
-    if (statement.repetition() == Repetition.READS_ONLY) {
+    if (shape.drawsFromSequence()) {
+      return Label.GENERATED.on(result, invocation.site(), "nextval", invocation.state());
+    } else if (statement.repetition() == Repetition.READS_ONLY) {
       Check.Kind kind =
           IdempotencyNames.isStatus(shape.condition())
               ? Check.Kind.STATE_LOOKUP
@@ -173,7 +208,7 @@ public record SqlJudgement(Statement statement, StatementShape shape, Draft draf
   }
 
   private Optional<Write.Kind> writeKind(Invocation invocation) {
-    Repetition repetition = judgement(invocation).repetition();
+    Repetition repetition = WriteJudge.judge(describe(invocation)).repetition();
     // Without a schema, only its name suggests that a table is keyed by the record.
     boolean keyed =
         holdsPositions(invocation)
@@ -225,45 +260,57 @@ public record SqlJudgement(Statement statement, StatementShape shape, Draft draf
         && (!KafkaTransactions.surround(call) || call.frame().type().project().mentions("seek"));
   }
 
-  private Judgement inserted(Statement.Insert insert, Invocation call) {
+  private WriteDescription inserted(Statement.Insert insert, Invocation call) {
     if (hasKey(call) || holdsPositions(call)) {
-      return Judgement.addsOrFails(Basis.CODE);
+      return WriteDescription.of(WriteOperation.INSERT).under(WriteDescription.Key.stable());
     }
     boolean storesKey =
         IntStream.range(0, insert.columns().size())
             .filter(index -> IdempotencyNames.isExplicitKeyHeader(insert.columns().get(index)))
-            .anyMatch(
-                index ->
-                    draft.parameter(String.valueOf(index + 1)).flatMap(Randomness::of).isEmpty());
-    return Judgement.addsOrFails(storesKey ? Basis.SEEMS_REPEATABLE : Basis.UNKNOWN_SCHEMA);
+            .anyMatch(index -> !key(call).originsOf(insert.columns().get(index)).changesOnRetry());
+    return WriteDescription.of(WriteOperation.INSERT)
+        .basedOn(storesKey ? Basis.SEEMS_REPEATABLE : Basis.UNKNOWN_SCHEMA);
   }
 
   /** An update or upsert in which nothing is seen to accumulate mostly sets values. */
-  private Judgement notUnderstood() {
+  private WriteDescription notUnderstood() {
     if (shape.changesNoRows()) {
-      return Judgement.undecided(Basis.CODE);
+      return WriteDescription.unknown(Basis.CODE);
     }
-    return Judgement.undecided(
-        shape.updates() && !shape.calculates() ? Basis.SEEMS_REPEATABLE : Basis.UNKNOWN_CONTENT);
+    return WriteDescription.unknown(
+        shape.updates() && !shape.calculates()
+            ? Basis.SEEMS_REPEATABLE
+            : shape.updates()
+                    || shape.inserts()
+                    || shape
+                        .procedure()
+                        .map(OperationName::of)
+                        .filter(OperationName::mayAdd)
+                        .isPresent()
+                ? Basis.UNKNOWN_CONTENT
+                : Basis.UNKNOWN_EFFECT);
   }
 
-  private Judgement judged(Invocation invocation) {
+  private WriteDescription operation(Invocation invocation) {
     boolean insert = statement.insert().isPresent() || draft.sql().isEmpty();
     Optional<String> random = key(invocation).generator();
     if (insert && draft.has(Draft.Mark.GENERATED_KEY)) {
-      return Judgement.adds("a retry inserts a second row because the database generates its key");
+      return WriteDescription.of(
+          WriteOperation.INSERT,
+          "a retry inserts a second row because the database generates its key");
     } else if (random.isPresent()
         && (insert || statement.repetition() == Repetition.SAME_END_STATE)) {
-      return Judgement.adds(
-          "a retry inserts a second row because '%s' generates its key".formatted(random.get()));
+      return WriteDescription.of(insert ? WriteOperation.INSERT : WriteOperation.UPSERT)
+          .under(rowKey(ValueOrigins.generatedBy(random.get())));
     } else if (statement.repetition() != Repetition.ADDS_ANOTHER_EFFECT && lacksKey(invocation)) {
-      return Judgement.adds("a retry inserts a second row because " + TableKeys.NO_KEY)
+      return WriteDescription.of(
+              WriteOperation.INSERT, "a retry inserts a second row because " + TableKeys.NO_KEY)
           .basedOn(Basis.SCHEMA_WITHOUT_KEY);
     }
     return switch (statement.repetition()) {
-      case READS_ONLY -> Judgement.reads();
-      case SAME_END_STATE -> Judgement.repeats();
-      case ADDS_ANOTHER_EFFECT -> Judgement.adds(statement.reason());
+      case READS_ONLY -> WriteDescription.read();
+      case SAME_END_STATE -> WriteDescription.set();
+      case ADDS_ANOTHER_EFFECT -> WriteDescription.add(statement.reason());
       case ADDS_OR_FAILS, UNDECIDED ->
           statement
               .insert()
@@ -282,13 +329,13 @@ public record SqlJudgement(Statement statement, StatementShape shape, Draft draf
     }
     Value value = sql.asValue();
     return value instanceof Value.OneOf oneOf
-        ? oneOf.alternatives().stream().map(SqlJudgement::text).toList()
+        ? oneOf.alternatives().stream().map(SqlWrite::text).toList()
         : List.of(text(value));
   }
 
   static String text(Value value) {
     if (value instanceof Value.Composite composite) {
-      return String.join("", composite.parts().stream().map(SqlJudgement::text).toList());
+      return String.join("", composite.parts().stream().map(SqlWrite::text).toList());
     }
     return value.text().orElse(String.valueOf(SqlClassifier.HOLE));
   }

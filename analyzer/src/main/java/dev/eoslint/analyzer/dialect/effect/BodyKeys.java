@@ -1,0 +1,105 @@
+package dev.eoslint.analyzer.dialect.effect;
+
+import dev.eoslint.analyzer.dialect.effect.call.Declarations;
+import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
+import dev.eoslint.analyzer.dialect.effect.call.OperationName;
+import dev.eoslint.analyzer.dialect.effect.idempotency.BodyKey;
+import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
+import dev.eoslint.analyzer.dialect.effect.idempotency.KafkaTransactions;
+import dev.eoslint.analyzer.dialect.effect.origin.Label;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.query.Syntax;
+import dev.eoslint.analyzer.engine.spi.CallObserver;
+import dev.eoslint.analyzer.engine.spi.FlowTracker;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * Follows an idempotency key through a body whose class is generated or of a library, as in {@code
+ * Job.builder().idempotencyKey(id).build()}.
+ */
+record BodyKeys(EffectReporter reporter) implements CallObserver, FlowTracker {
+  private static final Pattern SETTER_PREFIX = Pattern.compile("^(?:set|with)(?=[A-Z])");
+
+  @Override
+  public List<FlowTracker> trackers() {
+    return List.of(this);
+  }
+
+  /**
+   * Returns {@code text} with the key of the object that {@code call} has written into it, if that
+   * has one.
+   */
+  static Optional<AbstractValue> serialized(
+      AbstractValue object, AbstractValue text, Invocation call) {
+    return BodyKey.in(object, name -> isKey(name, call), call.state())
+        .map(
+            key ->
+                text.withSources(
+                    Label.BODY_KEY.at(call.site(), key.name(), key.value(), call.state())));
+  }
+
+  @Override
+  public AbstractValue unknownResult(Invocation call, AbstractValue result) {
+    if (call.arguments().isEmpty()) {
+      // One field of a body does not hold the key of another.
+      return call.method().startsWith("get") && !call.method().equals("getBytes")
+          ? Label.BODY_KEY.off(result, call.state())
+          : result;
+    }
+    Optional<String> field =
+        call.receiver()
+            .filter(
+                any ->
+                    call.frame().isWatched()
+                        || !result.sources().isEmpty()
+                        || KafkaTransactions.surround(call))
+            .flatMap(any -> fieldSetBy(call))
+            .filter(name -> isKey(name, call));
+    if (field.isEmpty()) {
+      return result;
+    }
+    State state = call.state();
+    Set<Integer> label =
+        Label.BODY_KEY.at(call.site(), field.get(), call.lastArgument().orElseThrow(), state);
+    // The heap does not hold such an object, so a setter can only change its variable.
+    Syntax.receiverAt(call.site(), call.frame())
+        .flatMap(Expression::simpleName)
+        .ifPresent(
+            name ->
+                state
+                    .variable(name)
+                    .ifPresent(body -> state.assign(name, body.withSources(label))));
+    return result.withSources(label);
+  }
+
+  /** The answer to a request does not carry its key into the next one. */
+  @Override
+  public AbstractValue modelledResult(Invocation call, AbstractValue result) {
+    return reporter.hasReported(call.site()) ? Label.BODY_KEY.off(result, call.state()) : result;
+  }
+
+  private static Optional<String> fieldSetBy(Invocation call) {
+    if (call.arguments().size() > 1) {
+      return call.argumentOrOpaque(0)
+          .text()
+          .filter(
+              any ->
+                  call.arguments().size() == 2
+                      && LibraryName.JSON_FIELD_SETTER.matches(call.method()));
+    }
+    String name = SETTER_PREFIX.matcher(call.method()).replaceFirst("");
+    return Optional.of(Character.toLowerCase(name.charAt(0)) + name.substring(1))
+        .filter(field -> !OperationName.of(field).asks());
+  }
+
+  private static boolean isKey(String name, Invocation call) {
+    return IdempotencyNames.isKeyField(name) || Declarations.at(call).isKeyAnywhere(name);
+  }
+}

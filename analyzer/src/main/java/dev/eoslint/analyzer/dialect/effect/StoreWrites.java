@@ -1,0 +1,92 @@
+package dev.eoslint.analyzer.dialect.effect;
+
+import dev.eoslint.analyzer.dialect.effect.call.Draft;
+import dev.eoslint.analyzer.dialect.effect.guard.DuplicateKeys;
+import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteOperation;
+import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.model.Effect.Basis;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Describes the writes to stores without SQL, from what the steps of a row have said. */
+record StoreWrites(Invocation call, Draft draft) {
+  /** Describes a call that adds another effect, unless a key is in the part that is not seen. */
+  WriteDescription adds(String harm) {
+    return draft.isPartlyUnseen()
+        ? WriteDescription.unknown(
+                draft.condition().isPresent() ? Basis.CODE : Basis.UNKNOWN_CONTENT)
+            .carrying(draft.keys(call))
+        : draft
+            .protecting(WriteDescription.add(harm), call)
+            .guardedBy(DuplicateKeys.evidence(call));
+  }
+
+  /**
+   * Describes storing an object that can hold its own id.
+   *
+   * @param harm what a retry does if it has none; empty if the store always asks for one
+   */
+  WriteDescription stores(WriteOperation operation, Optional<Draft> object, String harm) {
+    Draft stored = object.orElseGet(Draft::empty);
+    Optional<ValueOrigins> id =
+        stored.identity().map(value -> ValueOrigins.of(value, call.state()));
+    if ((object.isEmpty() || stored.isPartlyUnseen())
+        && id.filter(ValueOrigins::changesOnRetry).isEmpty()) {
+      return WriteDescription.unknown(
+          harm.isEmpty() || id.isPresent() || DuplicateKeys.areCaught(call)
+              ? Basis.SEEMS_REPEATABLE
+              : operation == WriteOperation.INSERT ? Basis.UNKNOWN_ID : Basis.UNKNOWN_EFFECT);
+    } else if (stored.accumulation().isPresent()) {
+      return new StoreWrites(call, stored).adds(stored.accumulation().get());
+    } else if (id.isPresent()) {
+      return under(operation, id.get());
+    } else if (harm.isEmpty()) {
+      return WriteDescription.unknown(Basis.SEEMS_REPEATABLE);
+    }
+    // Indexes are not visible, so only its name suggests that a collection is keyed by the record.
+    return draft.name().filter(IdempotencyNames::isInbox).isPresent()
+        ? WriteDescription.of(WriteOperation.INSERT)
+            .basedOn(DuplicateKeys.areCaught(call) ? Basis.CODE : Basis.UNKNOWN_SCHEMA)
+        : WriteDescription.of(operation, harm).guardedBy(DuplicateKeys.evidence(call));
+  }
+
+  /** Describes a write that replaces what is there under the same keys. */
+  WriteDescription puts(List<AbstractValue> keys) {
+    List<AbstractValue> address = Stream.concat(draft.address().stream(), keys.stream()).toList();
+    ValueOrigins key = ValueOrigins.ofAll(address, call.state());
+    return draft.isPartlyUnseen() && !key.changesOnRetry()
+        ? WriteDescription.unknown(Basis.CODE)
+        : under(WriteOperation.UPSERT, key);
+  }
+
+  /** A condition that nothing is there yet holds again under a new key, so it is no guard. */
+  private WriteDescription under(WriteOperation operation, ValueOrigins key) {
+    return WriteDescription.of(operation)
+        .under(WriteDescription.Key.named(key))
+        .carrying(draft.keys(call))
+        .guardedBy(DuplicateKeys.evidence(call));
+  }
+
+  /**
+   * Describes the trimming of a list, which keeps the same elements only if it counts from one end.
+   */
+  static WriteDescription trims(Optional<String> start, Optional<String> end) {
+    boolean keepsFirst =
+        start.filter("0"::equals).isPresent()
+            && end.filter(last -> last.startsWith("-") && !last.equals("-1")).isEmpty();
+    boolean keepsLast =
+        end.filter("-1"::equals).isPresent()
+            && start.filter(first -> first.startsWith("-")).isPresent();
+    if (keepsFirst || keepsLast) {
+      return WriteDescription.set();
+    }
+    return start.isPresent() && end.isPresent() && !start.get().startsWith("-")
+        ? WriteDescription.add("a retry removes further elements")
+        : WriteDescription.unknown(Basis.SEEMS_REPEATABLE);
+  }
+}

@@ -1,0 +1,87 @@
+package dev.eoslint.analyzer.dialect.effect;
+
+import dev.eoslint.analyzer.dialect.effect.call.CallObjects;
+import dev.eoslint.analyzer.dialect.effect.call.DocumentUpdates;
+import dev.eoslint.analyzer.dialect.effect.call.Draft;
+import dev.eoslint.analyzer.dialect.effect.call.FieldUses;
+import dev.eoslint.analyzer.dialect.effect.call.FieldUses.Use;
+import dev.eoslint.analyzer.dialect.spi.TextParser;
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/**
+ * Reads updates and conditions that are written as text.
+ *
+ * <p>Sources: the update and condition expressions of DynamoDB, the clauses of Cypher.
+ */
+@TextParser
+record UpdateExpressions(Draft draft) {
+  private static final Pattern ASSIGNMENT =
+      Pattern.compile("(?<![\\w.#:])([\\w.#]++)\\s*+=\\s*+(:\\w++)?");
+  private static final Pattern ADDITION = Pattern.compile("(?:\\bADD\\s|,)\\s*+([\\w.#]++)\\s++:");
+  private static final Pattern COMPARISON =
+      Pattern.compile("(?<![\\w.#:])([\\w.#]++)\\s*+([<>=]++)\\s*+(:\\w++)");
+  private static final Pattern ABSENCE =
+      Pattern.compile("(?i)(?:attribute_not_exists|not\\s++contains)\\s*+\\(\\s*+([\\w.#]++)");
+  private static final Pattern COUNTING =
+      Pattern.compile("=\\s*+if_not_exists\\s*+\\([^()]*+\\)\\s*+[-+]");
+
+  /** Notes what an update does to the values that are there. */
+  void update(String text) {
+    if (text.strip().startsWith("{")) {
+      DocumentUpdates.text(text, draft);
+    }
+    ASSIGNMENT
+        .matcher(text)
+        .results()
+        .forEach(
+            set ->
+                note(
+                    set.group(1),
+                    set.group(2) == null ? Use.COUNTED : Use.SET,
+                    Objects.requireNonNullElse(set.group(2), "")));
+    ADDITION.matcher(text).results().forEach(add -> note(add.group(1), Use.COUNTED, ""));
+    if (LibraryName.CYPHER_CREATE.matches(text)) {
+      draft.accumulates("a retry creates a second node");
+    } else if (LibraryName.SELF_ASSIGNMENT.matches(text)
+        || LibraryName.DYNAMO_ADD_CLAUSE.matches(text)
+        || LibraryName.DYNAMO_LIST_APPEND.matches(text)
+        || COUNTING.matcher(text).find()) {
+      draft.accumulates("a retry changes the value again");
+    }
+  }
+
+  /**
+   * Notes what a condition tests. A write is taken to supply what its condition finds absent,
+   * unless a comparison is the alternative.
+   */
+  void condition(String text) {
+    List<MatchResult> comparisons = COMPARISON.matcher(text).results().toList();
+    comparisons.forEach(
+        test ->
+            note(
+                test.group(1),
+                test.group(2).equals("=") ? Use.MATCHED : Use.COMPARED,
+                test.group(3)));
+    ABSENCE
+        .matcher(text)
+        .results()
+        .map(absent -> absent.group(1))
+        .filter(field -> comparisons.stream().noneMatch(test -> test.group(1).equals(field)))
+        .forEach(
+            field -> {
+              note(field, Use.COMPARED, "");
+              note(field, Use.SET, "");
+            });
+  }
+
+  private void note(String field, Use use, String placeholder) {
+    FieldUses uses = new FieldUses(draft);
+    uses.select(Optional.of(field));
+    uses.note(use, CallObjects.constant(placeholder));
+  }
+}

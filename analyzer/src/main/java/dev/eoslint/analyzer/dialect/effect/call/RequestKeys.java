@@ -1,0 +1,97 @@
+package dev.eoslint.analyzer.dialect.effect.call;
+
+import dev.eoslint.analyzer.dialect.effect.idempotency.BodyKey;
+import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyKey;
+import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
+import dev.eoslint.analyzer.dialect.effect.origin.Origin;
+import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.model.IdempotencyEvidence;
+import dev.eoslint.analyzer.model.Site;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The idempotency keys of a request: in headers, in the options of an SDK, and in the body. */
+public record RequestKeys(Draft draft) {
+  private static final String HEADER = "header ";
+  private static final String KEY = "idempotency key ";
+  private static final String UNIQUE_ID = "unique id ";
+  private static final String PLACE = "place of ";
+
+  /** Notes any header, since the settings can declare one of any name to be a key. */
+  void header(String name, AbstractValue value, Site site) {
+    put(HEADER, name, value, site);
+  }
+
+  /** Notes a key; {@code holder} says what holds it, for messages. */
+  public void key(String holder, AbstractValue value, Site site) {
+    put(KEY, holder, value, site);
+  }
+
+  /** Notes the id of a message or workflow, which its broker or engine accepts only once. */
+  public void uniqueId(String holder, AbstractValue value, Site site) {
+    put(UNIQUE_ID, holder, value, site);
+  }
+
+  private void put(String kind, String name, AbstractValue value, Site site) {
+    draft.attributes().put(kind + name, value);
+    draft.attributes().put(PLACE + kind + name, AbstractValue.known(name, site));
+  }
+
+  boolean isAnySet() {
+    return named(HEADER).anyMatch(IdempotencyNames::isKeyHeader)
+        || Stream.concat(named(KEY), named(UNIQUE_ID)).findAny().isPresent();
+  }
+
+  List<IdempotencyKey> sentBy(Invocation call) {
+    Predicate<String> declared = Declarations.at(call)::isKey;
+    return Stream.of(
+            named(HEADER)
+                .filter(declared.or(IdempotencyNames::isKeyHeader))
+                .map(name -> keyOf(HEADER, name, call)),
+            named(KEY).map(name -> keyOf(KEY, name, call)),
+            named(UNIQUE_ID).map(name -> keyOf(UNIQUE_ID, name, call)),
+            draft
+                .body()
+                .flatMap(body -> inBody(body, call))
+                .map(key -> IdempotencyKey.of("the field '" + key.name() + "'", key.value(), call))
+                .stream())
+        .flatMap(keys -> keys)
+        .toList();
+  }
+
+  /** Returns the key among the fields of what {@code call} is given. */
+  public static Optional<BodyKey> inBody(AbstractValue body, Invocation call) {
+    Declarations declarations = Declarations.at(call);
+    return BodyKey.in(
+        body, name -> IdempotencyNames.isKeyField(name) || declarations.isKey(name), call.state());
+  }
+
+  private Stream<String> named(String kind) {
+    return draft.attributes().keySet().stream()
+        .filter(name -> name.startsWith(kind))
+        .map(name -> name.substring(kind.length()))
+        .sorted();
+  }
+
+  private IdempotencyKey keyOf(String kind, String name, Invocation call) {
+    boolean header = kind.equals(HEADER);
+    // The first attempt falsifies a precondition, whatever its value.
+    ValueOrigins origins =
+        header && IdempotencyNames.isPrecondition(name)
+            ? ValueOrigins.of(Origin.RECORD)
+            : ValueOrigins.of(attribute(kind + name), call.state());
+    return new IdempotencyKey(
+        header ? "the header '%s'".formatted(name) : name,
+        origins,
+        attribute(PLACE + kind + name).asValue().innermostOrigin().orElse(call.site()),
+        kind.equals(UNIQUE_ID) ? IdempotencyEvidence.Kind.OTHER : IdempotencyEvidence.Kind.KEY);
+  }
+
+  private AbstractValue attribute(String name) {
+    return draft.attributes().getOrDefault(name, AbstractValue.opaque());
+  }
+}

@@ -1,0 +1,79 @@
+package dev.eoslint.analyzer.dialect.effect.guard;
+
+import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.query.CallStack;
+import dev.eoslint.analyzer.engine.query.Syntax;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Statement;
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
+import dev.eoslint.analyzer.model.Site;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Finds a duplicate check in a branch that only some kinds of record take, while all go on to an
+ * effect.
+ */
+final class OptionalBranches {
+  private OptionalBranches() {}
+
+  static boolean canSkip(Site check, Frame atCheck, Site effect, Frame atEffect) {
+    if (atEffect.conditions().containsAll(atCheck.conditions())) {
+      return false;
+    }
+    // The effect may stand in the same branch, or under another test of the same thing.
+    Set<String> testedAgain =
+        CallStack.around(effect, atEffect).stream()
+            .flatMap(
+                level ->
+                    level.statement() instanceof Statement.If branch
+                        ? calledIn(branch.condition())
+                        : Stream.empty())
+            .collect(Collectors.toSet());
+    return CallStack.around(check, atCheck).stream()
+        .anyMatch(
+            level ->
+                level.statement() instanceof Statement.If branch
+                    && branch.whenFalse().isEmpty()
+                    && branch.whenTrue().site().contains(level.call())
+                    && !returnsAnswer(branch)
+                    && asksParameter(branch.condition(), level)
+                    && calledIn(branch.condition()).noneMatch(testedAgain::contains));
+  }
+
+  /** What follows such a branch is its alternative, and may have a check of its own. */
+  private static boolean returnsAnswer(Statement.If branch) {
+    return Syntax.statementsIn(branch.whenTrue()).stream()
+        .anyMatch(each -> each instanceof Statement.Return result && result.value().isPresent());
+  }
+
+  /** A test for a missing id, and a switch in the settings, are no kinds of record. */
+  private static boolean asksParameter(Expression condition, CallStack.Enclosing level) {
+    List<Expression> parts = Syntax.partsOf(condition);
+    return parts.stream()
+            .noneMatch(
+                part ->
+                    part instanceof Expression.Literal literal
+                        && literal.kind() == Expression.LiteralKind.NULL)
+        && calledIn(condition).noneMatch(LibraryName.PRESENCE_TEST::matches)
+        && parts.stream()
+            .anyMatch(
+                part ->
+                    part instanceof Expression.Call getter
+                        && level.method().declaration().parameters().stream()
+                            .anyMatch(
+                                parameter ->
+                                    getter
+                                        .scope()
+                                        .filter(owner -> owner.isName(parameter.name()))
+                                        .isPresent()));
+  }
+
+  private static Stream<String> calledIn(Expression condition) {
+    return Syntax.partsOf(condition).stream()
+        .flatMap(
+            part -> part instanceof Expression.Call call ? Stream.of(call.name()) : Stream.empty());
+  }
+}

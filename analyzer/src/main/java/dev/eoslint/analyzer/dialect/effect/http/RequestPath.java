@@ -1,0 +1,62 @@
+package dev.eoslint.analyzer.dialect.effect.http;
+
+import dev.eoslint.analyzer.dialect.effect.call.Draft;
+import dev.eoslint.analyzer.dialect.effect.guard.Store;
+import dev.eoslint.analyzer.dialect.effect.guard.StoredReads;
+import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.state.ConfigMap;
+import dev.eoslint.analyzer.engine.state.HeapObject;
+import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.model.FailureDomain;
+import dev.eoslint.analyzer.model.Value;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The address of a request with its URI variables, and without its query, which may hold a time or
+ * a signature.
+ */
+record RequestPath(Draft draft, State state) {
+  ValueOrigins origins() {
+    AbstractValue url = url();
+    List<Value> parts =
+        url.asValue() instanceof Value.Composite composite
+            ? composite.parts()
+            : List.of(url.asValue());
+    Value path =
+        Value.concatenation(
+            parts.stream()
+                .takeWhile(part -> part.text().filter(text -> text.contains("?")).isEmpty())
+                .toList());
+    return ValueOrigins.ofAll(
+        Stream.concat(
+                Stream.of(AbstractValue.of(path).withSources(url.sources())),
+                Stream.concat(draft.identity().stream(), variables()))
+            .toList(),
+        state);
+  }
+
+  Store place() {
+    return StoredReads.placeOf(FailureDomain.REMOTE_SERVICE, List.of(url()));
+  }
+
+  private AbstractValue url() {
+    return draft.url().orElseGet(AbstractValue::opaque);
+  }
+
+  private Stream<AbstractValue> variables() {
+    String template = url().asValue().display().replace("${", "").split("\\?", 2)[0];
+    return draft.urlVariables().stream()
+        .flatMap(
+            given ->
+                Stream.concat(
+                    state.objects(given, ConfigMap.class).stream()
+                        .flatMap(map -> map.entries().entrySet().stream())
+                        .filter(entry -> template.contains("{" + entry.getKey()))
+                        .map(entry -> entry.getValue().value()),
+                    state.objects(given, HeapObject.Sequence.class).stream()
+                        .flatMap(list -> list.elements().stream())
+                        .limit(template.chars().filter(each -> each == '{').count())));
+  }
+}

@@ -1,0 +1,22 @@
+package dev.eoslint.analyzer.dialect.effect.idempotency;
+
+import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.model.IdempotencyEvidence;
+import dev.eoslint.analyzer.model.Site;
+
+/**
+ * A value by which the receiver of a call can recognize a repetition.
+ *
+ * @param holder names its header or field, for messages
+ * @param site where it is set
+ */
+public record IdempotencyKey(
+    String holder, ValueOrigins origins, Site site, IdempotencyEvidence.Kind kind) {
+  /** Returns a key that {@code call} sets. */
+  public static IdempotencyKey of(String holder, AbstractValue value, Invocation call) {
+    return new IdempotencyKey(
+        holder, ValueOrigins.of(value, call.state()), call.site(), IdempotencyEvidence.Kind.KEY);
+  }
+}

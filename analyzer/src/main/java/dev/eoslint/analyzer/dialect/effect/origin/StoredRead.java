@@ -1,0 +1,6 @@
+package dev.eoslint.analyzer.dialect.effect.origin;
+
+import dev.eoslint.analyzer.engine.typestate.Typestate;
+
+/** A fact that labels the answer of a query, or what is computed from one. */
+public interface StoredRead extends Typestate {}

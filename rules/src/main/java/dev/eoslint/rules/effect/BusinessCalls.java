@@ -1,0 +1,42 @@
+package dev.eoslint.rules.effect;
+
+import dev.eoslint.analyzer.knowledge.names.Guess;
+import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.SideWork;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds the method that says what an effect is for, above the DAO or adapter that makes it. */
+final class BusinessCalls {
+  private BusinessCalls() {}
+
+  /**
+   * Returns the innermost such method as {@code Type.method}; nothing if the listener makes the
+   * call itself.
+   */
+  static Optional<String> of(Effect effect) {
+    List<String> methods = methodsOn(effect);
+    return methods.stream()
+        .filter(method -> !Guess.PLUMBING_CALL.matches(method))
+        .reduce((outer, inner) -> inner)
+        .or(() -> methods.stream().findFirst());
+  }
+
+  /** Returns the same only if the place of the effect does not tell it. */
+  static Optional<String> above(Effect effect) {
+    return methodsOn(effect).stream()
+        .reduce((outer, inner) -> inner)
+        .filter(Guess.PLUMBING_CALL::matches)
+        .flatMap(own -> of(effect).filter(business -> !business.equals(own)));
+  }
+
+  private static List<String> methodsOn(Effect effect) {
+    return SideWork.namesOnPath(effect.path(), effect.site()).stream()
+        .filter(
+            name ->
+                name.contains(".")
+                    && name.chars()
+                        .allMatch(each -> each == '.' || Character.isJavaIdentifierPart(each)))
+        .toList();
+  }
+}

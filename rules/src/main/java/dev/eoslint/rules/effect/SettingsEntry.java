@@ -1,0 +1,61 @@
+package dev.eoslint.rules.effect;
+
+import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.EffectKind;
+import java.util.Optional;
+
+/** Words the entry of the settings by which users say that an effect is safe to repeat. */
+final class SettingsEntry {
+  private SettingsEntry() {}
+
+  /**
+   * Declaring a general client, a repository's {@code save} or a shared adapter would hide all its
+   * other calls too.
+   */
+  static String of(Effect effect) {
+    Optional<String> own =
+        effect
+            .declarableType()
+            .filter(
+                any ->
+                    effect.repetition() == Effect.Repetition.UNDECIDED
+                        || EffectFixes.takesKey(effect.kind()))
+            .map(type -> entry(type, lastName(effect.call()), effect));
+    return own.or(
+            () ->
+                BusinessCalls.of(effect)
+                    .map(
+                        call ->
+                            entry(
+                                lastName(call.substring(0, call.lastIndexOf('.'))),
+                                lastName(call),
+                                effect)))
+        .orElse(
+            "If a repeat is safe, give the call a method of its own, and list that in 'repeats' under 'effects' in .eoslint.yml.");
+  }
+
+  private static String entry(String type, String method, Effect effect) {
+    String kind =
+        switch (effect.kind().domain()) {
+          case RELATIONAL_DATABASE -> "database";
+          case NOSQL_DATABASE -> "nosql-database";
+          case KEY_VALUE_STORE -> "key-value-store";
+          case SEARCH_INDEX -> "search-index";
+          case OBJECT_STORE -> "object-store";
+          case MESSAGE_BROKER -> "message-broker";
+          case FILE_SYSTEM -> "file";
+          case MACHINE -> "process";
+          case REMOTE_SERVICE -> "remote-service";
+        };
+    String keys =
+        effect.kind() == EffectKind.HTTP
+            ? " (for a header or field of another name, use 'keys: [NAME]' in place of 'repeats')"
+            : "";
+    return "If a repeat is safe, declare that in .eoslint.yml%s: effects: [{type: %s, kind: %s, repeats: [%s]}]"
+        .formatted(keys, type, kind, method);
+  }
+
+  private static String lastName(String dotted) {
+    return dotted.substring(dotted.lastIndexOf('.') + 1);
+  }
+}

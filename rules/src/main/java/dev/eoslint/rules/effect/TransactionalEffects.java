@@ -1,0 +1,136 @@
+package dev.eoslint.rules.effect;
+
+import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.Effect.Basis;
+import dev.eoslint.analyzer.model.EffectKind;
+import dev.eoslint.analyzer.model.EvidenceClass;
+import dev.eoslint.analyzer.model.IdempotencyEvidence;
+import dev.eoslint.analyzer.model.IdempotencyEvidence.Kind;
+import dev.eoslint.analyzer.rule.Problem;
+import dev.eoslint.analyzer.rule.Severity;
+import java.util.Optional;
+
+/**
+ * Decides what is said of an effect in a Kafka transaction, and how severely. Poll loops, listeners
+ * and exactly-once topologies share it.
+ */
+public record TransactionalEffects(RepeatedEffects wording) {
+  public Optional<Problem> problem(Effect effect) {
+    return problem(effect, EffectFixes.FOR_RECORD);
+  }
+
+  Optional<Problem> problem(Effect effect, EffectFixes fixes) {
+    if (effect.repetition() == Effect.Repetition.READS_ONLY) {
+      return Optional.empty();
+    }
+    Optional<Problem> problem =
+        effect.evidence().stream().anyMatch(IdempotencyEvidence::accepted)
+            ? guarded(effect, fixes)
+            : effect.isUnguarded() ? wording.problem(effect, fixes) : unproven(effect, fixes);
+    return problem.map(
+        found -> weighed(found, effect).withFix(found.fix() + " " + SettingsEntry.of(effect)));
+  }
+
+  /**
+   * Code that is not read is no evidence, so a warning needs a sign that the call adds something.
+   */
+  private static Problem weighed(Problem problem, Effect effect) {
+    boolean adds = effect.repetition() == Effect.Repetition.ADDS_ANOTHER_EFFECT;
+    return switch (effect.basis()) {
+      case UNKNOWN_EFFECT -> problem.withEvidence(EvidenceClass.UNKNOWN_CALL);
+      case UNKNOWN_GUARD -> problem.withEvidence(EvidenceClass.CONDITION);
+      case SEEMS_REPEATABLE ->
+          adds
+              ? problem.withEvidence(EvidenceClass.UNKNOWN_CALL)
+              : problem.withSeverity(Severity.INFO);
+      case CODE, SCHEMA_WITHOUT_KEY, UNKNOWN_SCHEMA, UNKNOWN_ID, UNKNOWN_CONTENT, UNKNOWN_CODE ->
+          problem;
+    };
+  }
+
+  private Optional<Problem> guarded(Effect effect, EffectFixes fixes) {
+    return pastCheck(effect, Kind.LATER_FAILURE, "is repeated if a later call fails", fixes)
+        .or(() -> wording.problem(effect, fixes))
+        .or(
+            () ->
+                pastCheck(effect, Kind.LATE_MARK, "is repeated after a crash", fixes)
+                    .map(problem -> problem.withSeverity(Severity.INFO)));
+  }
+
+  private Optional<Problem> pastCheck(Effect effect, Kind flaw, String fault, EffectFixes fixes) {
+    return effect.evidence().stream()
+        .filter(
+            each ->
+                each.kind() == flaw
+                    && (effect.repetition() == Effect.Repetition.ADDS_ANOTHER_EFFECT
+                        || assumption(effect.basis()).isPresent()))
+        .findFirst()
+        .map(
+            found ->
+                RepeatedEffects.explained(
+                        Problem.at(
+                                effect.site(),
+                                wording.message(RepeatedEffects.subject(effect), effect, fault))
+                            .withWhy("%s, and %s.".formatted(wording.cause(), found.description())),
+                        effect,
+                        effect.evidence())
+                    .withFix(fixes.besideCheck(effect)));
+  }
+
+  private Optional<Problem> unproven(Effect effect, EffectFixes fixes) {
+    String flaw =
+        effect.evidence().stream()
+            .findFirst()
+            .map(key -> RepeatedEffects.capitalised(key.description()) + ". ")
+            .orElse("");
+    String subject =
+        effect.kind() == EffectKind.REMOTE_CALL
+            ? "Call '%s'".formatted(effect.call())
+            : RepeatedEffects.subject(effect);
+    String fault =
+        effect.basis() == Basis.SEEMS_REPEATABLE
+            ? "may not be idempotent"
+            : "is not shown to be idempotent";
+    return assumption(effect.basis())
+        .map(
+            assumption ->
+                Problem.at(effect.site(), wording.message(subject, effect, fault))
+                    .withWhy(
+                        "%s%s, and a retry repeats it. %s"
+                            .formatted(flaw, wording.cause(), assumption)))
+        .map(
+            problem ->
+                RepeatedEffects.explained(problem, effect, effect.evidence())
+                    .withFix(remedy(effect, fixes)));
+  }
+
+  private static Optional<String> assumption(Basis basis) {
+    return Optional.ofNullable(
+        switch (basis) {
+          case CODE, SCHEMA_WITHOUT_KEY -> null;
+          case UNKNOWN_SCHEMA ->
+              "This assumes that no unique key stops a second row: the sources declare none.";
+          case UNKNOWN_ID ->
+              "This assumes that the object gets a new id each time: no stable one is visible.";
+          case UNKNOWN_CONTENT ->
+              "This assumes that it adds something each time: what it sends could not be read in full.";
+          case UNKNOWN_CODE ->
+              "This assumes that it changes another system each time: its code is not in the sources.";
+          case UNKNOWN_EFFECT ->
+              "The sources do not show whether it adds something to another system.";
+          case UNKNOWN_GUARD -> "An annotation whose code is not followed may stop the retry.";
+          case SEEMS_REPEATABLE ->
+              "This is only an info because its name or form suggests that a repeat is harmless.";
+        });
+  }
+
+  private static String remedy(Effect effect, EffectFixes fixes) {
+    if (effect.kind() == EffectKind.SQL && effect.basis() == Basis.UNKNOWN_SCHEMA) {
+      return fixes.ofPlainInsert();
+    }
+    return effect.kind() == EffectKind.REMOTE_CALL
+            || (effect.kind() == EffectKind.SQL && effect.basis() == Basis.UNKNOWN_CODE)
+        ? fixes.ofUnknownCall()
+        : fixes.of(effect);
+  }
+}
