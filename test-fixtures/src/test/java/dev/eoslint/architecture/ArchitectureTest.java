@@ -254,6 +254,22 @@ final class ArchitectureTest {
   }
 
   @Test
+  void onlyOneClassJudgesWrites() {
+    noClasses()
+        .that()
+        .doNotHaveSimpleName("WriteJudge")
+        .should()
+        .callConstructorWhere(
+            DescribedPredicate.describe(
+                "it makes a Judgement",
+                call ->
+                    call.getTargetOwner()
+                        .getName()
+                        .equals(DIALECT + ".effect.idempotency.Judgement")))
+        .check(PRODUCT);
+  }
+
+  @Test
   void onlyTheRegistryNamesAFramework() {
     noClasses()
         .that()

@@ -52,6 +52,8 @@ public record IdempotencyEvidence(
     /**
      * Never accepted: a crash between the effect and the mark of its duplicate check repeats it.
      */
-    LATE_MARK
+    LATE_MARK,
+    /** The settings say that the call is safe to repeat. */
+    DECLARED
   }
 }

@@ -1,13 +1,12 @@
 package dev.eoslint.rules.effect;
 
+import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Claim;
-import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.FlowTrait;
 import dev.eoslint.analyzer.model.Grounds;
-import dev.eoslint.analyzer.model.HarmContext;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionScope;
@@ -35,7 +34,7 @@ import java.util.stream.Stream;
     since = "0.1.0",
     severity = Severity.WARNING,
     infoIf =
-        "a database write is deduplicated only in another system, only a crash gets a retry past a duplicate check, or only a name suggests that a call can be repeated",
+        "a database write is deduplicated only in another system, a unique key fails the retry, only a crash gets a retry past a duplicate check, or only a name suggests that a call can be repeated",
     confidence = Confidence.HIGH,
     showsFailure = true,
     evidence = {EvidenceClass.UNKNOWN_CALL, EvidenceClass.CONDITION},
@@ -67,37 +66,42 @@ public final class ExternalEffectInTransaction implements Rule {
 
   /**
    * A task, a stored function or the stage of a future runs at an unknown time, so no transaction
-   * is seen around it. It counts if the search has repeated its effect.
+   * is seen around it. It counts if a redelivery starts it again.
    */
   private static Stream<Problem> inCallbacks(KafkaApplication application) {
     Set<Site> judged =
         Stream.concat(
-                Stream.concat(
-                        application.transactions().stream()
-                            .flatMap(each -> each.effects().stream()),
-                        application.pipelines().stream().flatMap(each -> each.effects().stream()))
-                    .map(Effect::site),
-                application
-                    .hazards(ProvenHarm.class)
-                    .filter(ExternalEffectInTransaction::isHandedOffByListener)
-                    .map(ProvenHarm::work))
+                application.transactions().stream().flatMap(each -> each.effects().stream()),
+                application.pipelines().stream().flatMap(each -> each.effects().stream()))
+            .map(Effect::site)
             .collect(Collectors.toSet());
     return application.flows().stream()
         .filter(
             flow ->
                 flow.claims().stream()
                     .anyMatch(claim -> claim.fact() == Claim.Commit.IN_TRANSACTION))
-        .flatMap(flow -> flow.effects().stream())
-        .filter(
-            each ->
-                each.grounds().weaknesses().stream()
-                    .anyMatch(
-                        weakness ->
-                            weakness.harm() == Grounds.Harm.DUPLICATE
-                                && !weakness.counterexample().isEmpty()))
+        .flatMap(
+            flow ->
+                flow.effects().stream()
+                    .filter(
+                        each -> isStartedByListener(each.effect(), flow) || isSeenRepeated(each)))
         .map(Flow.SideEffect::effect)
         .filter(effect -> effect.isUnguarded() && !judged.contains(effect.site()))
         .flatMap(effect -> IN_CALLBACK.problem(effect).stream());
+  }
+
+  private static boolean isStartedByListener(Effect effect, Flow flow) {
+    return flow.origin().kind() == Flow.Kind.LISTENER
+        && flow.origin()
+            .declaration()
+            .contains(effect.path().stream().map(CallStep::site).findFirst().orElse(effect.site()));
+  }
+
+  private static boolean isSeenRepeated(Flow.SideEffect effect) {
+    return effect.grounds().weaknesses().stream()
+        .anyMatch(
+            weakness ->
+                weakness.harm() == Grounds.Harm.DUPLICATE && !weakness.counterexample().isEmpty());
   }
 
   private static Optional<Problem> problem(
@@ -110,10 +114,5 @@ public final class ExternalEffectInTransaction implements Rule {
     return transaction.databaseCommits().stream()
         .flatMap(commit -> DatabaseCommitInTransaction.leftOver(commit, transaction).stream())
         .anyMatch(write -> write.site().equals(effect.site()));
-  }
-
-  private static boolean isHandedOffByListener(ProvenHarm harm) {
-    return harm.context(HarmContext.Acknowledgment.class).isPresent()
-        && (harm.kind() == ProvenHarm.Kind.HAND_OFF || harm.kind() == ProvenHarm.Kind.OUT_OF_ORDER);
   }
 }

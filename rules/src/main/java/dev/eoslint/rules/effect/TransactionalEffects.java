@@ -27,8 +27,9 @@ public record TransactionalEffects(RepeatedEffects wording) {
         effect.evidence().stream().anyMatch(IdempotencyEvidence::accepted)
             ? guarded(effect, fixes)
             : effect.isUnguarded() ? wording.problem(effect, fixes) : unproven(effect, fixes);
-    return problem.map(
-        found -> weighed(found, effect).withFix(found.fix() + " " + SettingsEntry.of(effect)));
+    return problem
+        .map(found -> weighed(found, effect).withFix(found.fix() + " " + SettingsEntry.of(effect)))
+        .or(() -> rejectedRetry(effect));
   }
 
   /**
@@ -55,6 +56,35 @@ public record TransactionalEffects(RepeatedEffects wording) {
             () ->
                 pastCheck(effect, Kind.LATE_MARK, "is repeated after a crash", fixes)
                     .map(problem -> problem.withSeverity(Severity.INFO)));
+  }
+
+  /** A unique key makes no second row, but nothing here turns its violation into a success. */
+  private Optional<Problem> rejectedRetry(Effect effect) {
+    boolean rejects =
+        (effect.repetition() == Effect.Repetition.ADDS_OR_FAILS
+                ? effect.evidence().stream().allMatch(each -> each.kind() == Kind.REJECTING_INSERT)
+                : effect.evidence().stream().anyMatch(each -> each.kind() == Kind.REJECTING_INSERT))
+            && effect.evidence().stream()
+                .allMatch(
+                    each ->
+                        each.site().equals(effect.site())
+                            && each.kind() != Kind.CAUGHT_VIOLATION
+                            && each.kind() != Kind.DECLARED);
+    return Optional.of(effect)
+        .filter(any -> rejects)
+        .map(
+            insert ->
+                Problem.at(
+                        insert.site(),
+                        wording.message(
+                            RepeatedEffects.subject(insert), insert, "fails on a retry"))
+                    .withWhy(
+                        "%s, so each retry violates the unique key and ends in the error handler."
+                            .formatted(wording.cause()))
+                    .withFix(
+                        "Skip the insert if the row exists, or use an upsert. Keep any Kafka send outside that check.")
+                    .withPath(insert.path())
+                    .withSeverity(Severity.INFO));
   }
 
   private Optional<Problem> pastCheck(Effect effect, Kind flaw, String fault, EffectFixes fixes) {

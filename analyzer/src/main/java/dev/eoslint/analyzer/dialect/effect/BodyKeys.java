@@ -18,14 +18,12 @@ import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /**
  * Follows an idempotency key through a body whose class is generated or of a library, as in {@code
  * Job.builder().idempotencyKey(id).build()}.
  */
 record BodyKeys(EffectReporter reporter) implements CallObserver, FlowTracker {
-  private static final Pattern SETTER_PREFIX = Pattern.compile("^(?:set|with)(?=[A-Z])");
 
   @Override
   public List<FlowTracker> trackers() {
@@ -94,7 +92,7 @@ record BodyKeys(EffectReporter reporter) implements CallObserver, FlowTracker {
                   call.arguments().size() == 2
                       && LibraryName.JSON_FIELD_SETTER.matches(call.method()));
     }
-    String name = SETTER_PREFIX.matcher(call.method()).replaceFirst("");
+    String name = LibraryName.PROPERTY_OF_SETTER.partOf(call.method()).orElse(call.method());
     return Optional.of(Character.toLowerCase(name.charAt(0)) + name.substring(1))
         .filter(field -> !OperationName.of(field).asks());
   }

@@ -53,6 +53,12 @@ record ContentSteps(CallObjects objects, Draft draft) {
                     new FieldUses(draft).select(Optional.empty());
                     uses(FieldUses.Use.COMPARED, first);
                   });
+      case KEY_EXPIRES -> draft.mark(Draft.Mark.KEY_EXPIRES);
+      case KEY_LASTS_IF ->
+          first
+              .flatMap(AbstractValue::text)
+              .filter(value -> value.endsWith(step.text()))
+              .ifPresent(any -> draft.mark(Draft.Mark.KEY_LASTS));
       case UPSERTS -> {
         if (first.filter(flag -> flag.isKnown(false)).isEmpty()) {
           draft.mark(Draft.Mark.UPSERT);

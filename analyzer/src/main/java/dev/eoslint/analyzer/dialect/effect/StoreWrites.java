@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.dialect.effect.idempotency.WriteOperation;
 import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Effect.Basis;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +18,11 @@ import java.util.stream.Stream;
 record StoreWrites(Invocation call, Draft draft) {
   /** Describes a call that adds another effect, unless a key is in the part that is not seen. */
   WriteDescription adds(String harm) {
+    if (draft.has(Draft.Mark.KEY_EXPIRES)
+        && !draft.has(Draft.Mark.KEY_LASTS)
+        && draft.keys(call).stream().allMatch(key -> key.origins().flaw().isEmpty())) {
+      return WriteDescription.unknown(Basis.SEEMS_REPEATABLE);
+    }
     return draft.isPartlyUnseen()
         ? WriteDescription.unknown(
                 draft.condition().isPresent() ? Basis.CODE : Basis.UNKNOWN_CONTENT)
@@ -59,6 +65,10 @@ record StoreWrites(Invocation call, Draft draft) {
   WriteDescription puts(List<AbstractValue> keys) {
     List<AbstractValue> address = Stream.concat(draft.address().stream(), keys.stream()).toList();
     ValueOrigins key = ValueOrigins.ofAll(address, call.state());
+    if (key.changesOnRetry() && LibraryName.LOCAL_FILE_API.matches(call.typeName())) {
+      // A local file under a random name is mostly scratch space.
+      return WriteDescription.unknown(Basis.SEEMS_REPEATABLE);
+    }
     return draft.isPartlyUnseen() && !key.changesOnRetry()
         ? WriteDescription.unknown(Basis.CODE)
         : under(WriteOperation.UPSERT, key);

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.dialect.effect.call.CallObjects;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
 import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.domain.Scalars;
 import dev.eoslint.analyzer.engine.state.ConfigMap;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.Sources;
@@ -51,9 +52,13 @@ final class StoredItems {
               .flatMap(Draft::identity)
               .orElse(attribute.getValue());
       boolean changes = ValueOrigins.of(value, objects.invocation().state()).changesOnRetry();
-      if (changes && isKey.test(attribute.getKey().toLowerCase(Locale.ROOT))) {
-        draft.identity(value);
-        return;
+      if (isKey.test(attribute.getKey().toLowerCase(Locale.ROOT))) {
+        draft.identity(
+            Scalars.concatenation(
+                Stream.concat(draft.identity().stream(), Stream.of(value)).toList()));
+        if (changes) {
+          return;
+        }
       }
       doubtful |= declared.isEmpty() && changes;
     }

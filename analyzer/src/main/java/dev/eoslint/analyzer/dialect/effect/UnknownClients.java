@@ -47,7 +47,7 @@ record UnknownClients(Catalogue catalogue, EffectReporter reporter) implements L
     String name = maker.get().name();
     reporter.settle(maker.get().site());
     reporter.happens(
-        EffectKind.REMOTE_CALL, name, OperationName.of(name).judgement(invocation), invocation);
+        EffectKind.REMOTE_CALL, name, OperationName.of(name).describe(invocation), invocation);
     return Optional.of(invocation.derivedResult());
   }
 

@@ -202,7 +202,8 @@ public final class Accesses {
             .allMatch(
                 each ->
                     each.site().equals(effect.site())
-                        && each.kind() != IdempotencyEvidence.Kind.CAUGHT_VIOLATION);
+                        && each.kind() != IdempotencyEvidence.Kind.CAUGHT_VIOLATION
+                        && each.kind() != IdempotencyEvidence.Kind.DECLARED);
   }
 
   private static boolean expectsViolation(Effect effect) {

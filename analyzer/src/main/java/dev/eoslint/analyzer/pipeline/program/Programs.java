@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.checker.program.Container.Outcome;
 import dev.eoslint.analyzer.checker.program.Container.Signature;
 import dev.eoslint.analyzer.checker.program.Program;
 import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.dialect.aop.Weaver;
 import dev.eoslint.analyzer.dialect.delivery.Relays;
 import dev.eoslint.analyzer.engine.lowering.Lowering;
 import dev.eoslint.analyzer.engine.record.Recording.Root;
@@ -239,7 +240,11 @@ public final class Programs {
             .filter(
                 root ->
                     root.method()
-                        .filter(method -> method.declaration().site().equals(declaration))
+                        .filter(
+                            method ->
+                                method.declaration().site().equals(declaration)
+                                    || (Weaver.hasWritten(method)
+                                        && declaration.contains(method.declaration().site())))
                         .isPresent())
             .filter(root -> root.parameters() > 0 || code.onlyProduces())
             .findFirst();

@@ -161,7 +161,7 @@ class ClientEffectsTest {
         "cassandra.execute(\"INSERT INTO a (id, n) VALUES (?, ?)\");",
         "dynamo.putItem(unknown);",
         "dynamo.updateItem(r -> r.updateExpression(\"SET total = :n\"));",
-        "dynamo.updateItem(r -> r.updateExpression(\"ADD total :n\").conditionExpression(\"v <"
+        "dynamo.updateItem(r -> r.updateExpression(\"SET v = :v ADD total :n\").conditionExpression(\"v <"
             + " :v\"));",
         "graph.run(\"MERGE (o:Order {number: $n}) SET o.total = $t\");",
         "s3.putObject(r -> r.bucket(\"b\").key(\"in/\" + record.key()), body);",

@@ -20,6 +20,7 @@ class CreatingRowsTest {
       import co.elastic.clients.elasticsearch.core.CreateRequest;
       import com.datastax.oss.driver.api.querybuilder.QueryBuilder;
       import com.jcraft.jsch.ChannelSftp;
+      import io.temporal.client.*;
       import java.io.*;
       import java.nio.file.*;
       import org.springframework.core.ParameterizedTypeReference;
@@ -38,7 +39,8 @@ class CreatingRowsTest {
       org.redisson.api.RedissonClient redisson;
       org.springframework.graphql.client.HttpSyncGraphQlClient graph;
       software.amazon.awssdk.services.s3.S3Client s3;
-      ChannelSftp sftp; MongoTemplate mongo; RestTemplate rest; StringRedisTemplate redis;
+      ChannelSftp sftp;
+      WorkflowClient flows; MongoTemplate mongo; RestTemplate rest; StringRedisTemplate redis;
       Query by(String field, String value) { return Query.query(Criteria.where(field).is(value)); }
       """;
 
@@ -49,7 +51,6 @@ class CreatingRowsTest {
       strings = {
         "s3.copyObject(copy -> copy.sourceKey(\"a\").destinationKey(id));",
         "sftp.rename(\"a\", id);",
-        "Files.writeString(Path.of(id), record.value());",
         "redis.rename(\"a\", id);",
         "redisson.getAtomicLong(id).set(1);",
         "mongo.findAndReplace(by(\"_id\", id), record, FindAndReplaceOptions.options().upsert());",

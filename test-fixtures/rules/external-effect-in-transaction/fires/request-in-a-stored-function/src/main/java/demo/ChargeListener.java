@@ -23,7 +23,7 @@ class ChargeListener {
   void on(String orderId) {
     Map<String, List<Runnable>> steps = new HashMap<>();
     steps.computeIfAbsent(orderId, id -> new ArrayList<>()).add(() -> {
-      rest.postForObject("https://bank.example/charges", orderId, String.class); // expect: external-effect-in-transaction (info)
+      rest.postForObject("https://bank.example/charges", orderId, String.class); // expect: external-effect-in-transaction
     });
     steps.get(orderId).forEach(Runnable::run);
     kafka.send("charged", orderId);

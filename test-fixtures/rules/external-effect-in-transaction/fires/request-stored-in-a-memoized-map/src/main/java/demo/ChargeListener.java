@@ -25,7 +25,7 @@ class ChargeListener {
   void on(String orderId) {
     Supplier<Map<String, List<Runnable>>> steps = Suppliers.memoize(HashMap::new);
     steps.get().computeIfAbsent(orderId, id -> new ArrayList<>()).add(() -> {
-      rest.postForObject("https://bank.example/charges", orderId, String.class); // expect: external-effect-in-transaction (info)
+      rest.postForObject("https://bank.example/charges", orderId, String.class); // expect: external-effect-in-transaction
     });
     steps.get().get(orderId).forEach(Runnable::run);
     kafka.send("charged", orderId);

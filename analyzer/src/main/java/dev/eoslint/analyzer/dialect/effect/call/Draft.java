@@ -219,6 +219,9 @@ public final class Draft {
     ONLY_ONCE,
     /** It is an update that creates what it does not find. */
     UPSERT,
+    /** Its receiver soon forgets the key, unless it is also told that the key lasts. */
+    KEY_EXPIRES,
+    KEY_LASTS,
     /** The content by which a repetition is recognized is new in each attempt. */
     CHANGING_CONTENT,
     /** It is run for the rows that it returns. */

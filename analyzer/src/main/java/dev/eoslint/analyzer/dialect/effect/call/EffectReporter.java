@@ -122,13 +122,20 @@ public final class EffectReporter implements CallObserver {
     Judgement alone = WriteJudge.judge(write);
     boolean adds = alone.repetition() == Effect.Repetition.ADDS_ANOTHER_EFFECT;
     List<EffectKind> declared = new Declarations(catalogue.declared(), call).repeatableKinds();
+    List<IdempotencyEvidence> declaration =
+        List.of(
+            new IdempotencyEvidence(
+                call.site(),
+                "the settings declare it safe to repeat",
+                true,
+                IdempotencyEvidence.Kind.DECLARED));
     if (!adds && !declared.isEmpty()) {
-      return write.basedOn(Basis.CODE);
+      return write
+          .basedOn(Basis.CODE)
+          .guardedBy(
+              alone.repetition() == Effect.Repetition.ADDS_OR_FAILS ? declaration : List.of());
     } else if (declared.stream().anyMatch(each -> each.domain() == kind.domain())) {
-      return write.guardedBy(
-          List.of(
-              new IdempotencyEvidence(
-                  call.site(), "the settings declare it safe to repeat", true)));
+      return write.guardedBy(declaration);
     } else if (adds
         && kind.domain() == FailureDomain.RELATIONAL_DATABASE
         && DeclaredInboxes.inTransactionOf(call.frame()).isPresent()) {

@@ -88,6 +88,8 @@ public record RowStep(Kind kind, List<Operand> operands, String text) {
     ENTRY(Subject.CONTENT),
     OPERATORS(Subject.CONTENT),
     TESTS(Subject.CONTENT),
+    KEY_EXPIRES(Subject.CONTENT),
+    KEY_LASTS_IF(Subject.CONTENT),
     UPSERTS(Subject.CONTENT),
     ACCUMULATES(Subject.CONTENT),
     PARTS(Subject.CONTENT),

@@ -12,6 +12,7 @@ import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.Guesser;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.Effect.Basis;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -35,6 +36,8 @@ public final class HttpRequests {
     Optional<String> verb = draft.verb();
     if (verb.isEmpty()) {
       return unseen(draft, request);
+    } else if (isMislabelled(verb.get(), draft, request)) {
+      return WriteDescription.unknown(Basis.UNKNOWN_CODE).carrying(draft.keys(request));
     } else if (SAFE.contains(verb.get())) {
       return WriteDescription.read();
     } else if (verb.get().equals("DELETE")) {
@@ -140,13 +143,22 @@ public final class HttpRequests {
   }
 
   /**
-   * The path is the key of what a PUT stores. Servers also take one for "/stock/decrease", against
-   * the standard.
+   * Servers also take a PUT or a GET for "/stock/decrease", against the standard.
+   * "/withdraw-history" is still a query.
    */
+  private static boolean isMislabelled(String verb, Draft draft, Invocation request) {
+    return ownNames(draft, request)
+        .filter(Guess.AMOUNT_CHANGING_METHOD::matches)
+        .anyMatch(
+            name ->
+                verb.equals("PUT")
+                    || (verb.equals("GET")
+                        && (Words.of(name).size() == 1 || DroppedResults.includes(request))));
+  }
+
+  /** The path is the key of what a PUT stores. */
   private static WriteDescription put(Draft draft, Invocation request) {
-    if (ownNames(draft, request).anyMatch(Guess.AMOUNT_CHANGING_METHOD::matches)) {
-      return WriteDescription.unknown(Basis.UNKNOWN_CODE).carrying(draft.keys(request));
-    }
+
     RequestPath path = new RequestPath(draft, request.state());
     WriteDescription.Key key =
         new WriteDescription.Key(

@@ -12,13 +12,16 @@ import dev.eoslint.analyzer.engine.domain.Scalars;
 import dev.eoslint.analyzer.engine.spi.Engine;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.ConfigMap;
+import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
 import dev.eoslint.analyzer.engine.state.Sequences;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.EffectKind;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The steps of a call that prepare or execute a statement, or end a database transaction. */
 public record StatementSteps(
@@ -35,7 +38,15 @@ public record StatementSteps(
 
   public void execute(RowStep step) {
     switch (step.kind()) {
-      case SQL -> objects.argument(step, 0).ifPresent(this::sql);
+      case SQL ->
+          objects
+              .argument(step, 0)
+              .or(
+                  () ->
+                      Optional.of(step.text())
+                          .filter(text -> !text.isEmpty())
+                          .map(CallObjects::constant))
+              .ifPresent(this::sql);
       case TABLE -> objects.argument(step, 0).ifPresent(this::insertInto);
       case CHAIN ->
           draft.sql(
@@ -120,7 +131,27 @@ public record StatementSteps(
     Optional<Draft> source = objects.draftOf(rest.get(0));
     Optional<Sequence> list = invocation.state().object(rest.get(0), Sequence.class);
     AbstractValue last = rest.get(rest.size() - 1);
-    if (objects.isClosure(last) && TAKE_SETTER.contains(invocation.method())) {
+    Optional<MethodSymbol> setter =
+        invocation.state().object(last, HeapObject.Instance.class).stream()
+            .flatMap(
+                object ->
+                    object.type().declaredMethods(method -> method.name().equals("setValues")))
+            .findFirst();
+    if (setter.isPresent()) {
+      AbstractValue prepared = objects.emptyObject("java.sql.PreparedStatement");
+      invocation
+          .engine()
+          .invoke(
+              setter.get(),
+              last,
+              Stream.of(prepared, AbstractValue.opaque())
+                  .limit(setter.get().declaration().parameters().size())
+                  .toList(),
+              invocation.state(),
+              invocation.frame(),
+              invocation.site());
+      objects.draftOf(prepared).ifPresent(draft::add);
+    } else if (objects.isClosure(last) && TAKE_SETTER.contains(invocation.method())) {
       AbstractValue prepared = objects.emptyObject("java.sql.PreparedStatement");
       objects.run(
           last,

@@ -102,7 +102,10 @@ final class WrittenEntity {
       Map<String, AbstractValue> fields = new LinkedHashMap<>(saved.get().fields());
       mapping
           .identifierField()
-          .ifPresent(id -> fields.replace(id, new AbstractValue.Null(), AbstractValue.opaque()));
+          .ifPresent(
+              id ->
+                  fields.computeIfPresent(
+                      id, (name, old) -> isUnset(old) ? AbstractValue.opaque() : old));
       update(saved.get(), fields, invocation.state());
     }
   }
@@ -223,9 +226,9 @@ final class WrittenEntity {
     return isFoundOrCreated() && hasStableUniqueKey()
         ? WriteDescription.set()
         : WriteDescription.unknown(
-                isLoaded() || isCreatedHere() || hasStableUniqueKey()
+                isLoaded() || hasStableUniqueKey()
                     ? Basis.CODE
-                    : Basis.UNKNOWN_ID)
+                    : isCreatedHere() ? Basis.SEEMS_REPEATABLE : Basis.UNKNOWN_ID)
             .guardedBy(earlierDeletes());
   }
 
@@ -286,8 +289,13 @@ final class WrittenEntity {
 
   private boolean isNew() {
     return isCreatedHere()
-        ? identifiers().allMatch(AbstractValue.Null.class::isInstance)
+        ? identifiers().allMatch(WrittenEntity::isUnset)
         : replacedIdentifier().filter(AbstractValue.Null.class::isInstance).isPresent();
+  }
+
+  /** Spring Data takes a primitive id of zero for none. */
+  private static boolean isUnset(AbstractValue id) {
+    return id instanceof AbstractValue.Null || id.text().filter("0"::equals).isPresent();
   }
 
   /** False for find-or-create, where a retry finds the row. */

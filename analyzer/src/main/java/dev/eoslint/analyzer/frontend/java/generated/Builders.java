@@ -189,7 +189,9 @@ record Builders(LombokNames names) {
         .toList();
   }
 
-  /** What is not given stays {@code null}, unless {@code Builder.Default} keeps its value. */
+  /**
+   * What is not given stays {@code null} or zero, unless {@code Builder.Default} keeps its value.
+   */
   private Variable collected(Variable field) {
     Optional<Expression> initial =
         names.has(field.annotations(), "Singular")
@@ -197,13 +199,15 @@ record Builders(LombokNames names) {
             : field
                 .initialiser()
                 .filter(value -> names.has(field.annotations(), "Default"))
-                .or(
-                    () ->
-                        Optional.of(
-                            new Expression.Literal(
-                                field.site(), Expression.LiteralKind.NULL, "null")));
+                .or(() -> Optional.of(unset(field)));
     return new Variable(
         field.site(), field.name(), field.type(), initial, Set.of("private"), List.of());
+  }
+
+  private static Expression unset(Variable field) {
+    return field.type().arrayDepth() == 0 && Set.of("int", "long").contains(field.type().name())
+        ? new Expression.Literal(field.site(), Expression.LiteralKind.INT, "0")
+        : new Expression.Literal(field.site(), Expression.LiteralKind.NULL, "null");
   }
 
   private boolean isSingularMap(Variable property) {

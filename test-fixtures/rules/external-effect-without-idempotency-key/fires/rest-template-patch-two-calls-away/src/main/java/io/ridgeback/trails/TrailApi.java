@@ -15,6 +15,6 @@ class TrailApi {
 
   void addObstacle(String trail, String kind) {
     Map<String, String> patch = Map.of("op", "add", "path", "/obstacles/-", "value", kind);
-    rest.patchForObject(base + "/trails/{trail}", patch, Void.class, trail); // expect: external-effect-without-idempotency-key (info)
+    rest.patchForObject(base + "/trails/{trail}", patch, Void.class, trail); // expect: external-effect-without-idempotency-key
   }
 }

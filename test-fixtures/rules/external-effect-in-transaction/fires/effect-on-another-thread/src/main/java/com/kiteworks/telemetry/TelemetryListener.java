@@ -9,7 +9,7 @@ import org.springframework.kafka.core.KafkaTemplate;
 import org.springframework.stereotype.Component;
 import org.springframework.web.client.RestClient;
 
-/** The side channel to the analytics service is best effort and has its own threads. */
+/** The side channel to the analytics service has its own threads, and a retry starts its tasks again. */
 @Component
 public class TelemetryListener {
 
@@ -26,11 +26,11 @@ public class TelemetryListener {
   public void onTelemetry(ConsumerRecord<String, String> sample) {
     sideChannel.submit(() -> track("/samples", sample.value())); // expect: auto-commit-with-async-processing
     CompletableFuture.runAsync( // expect: auto-commit-with-async-processing
-        () -> analytics.post().uri("/kites/" + sample.key()).retrieve().toBodilessEntity(), sideChannel);
+        () -> analytics.post().uri("/kites/" + sample.key()).retrieve().toBodilessEntity(), sideChannel); // expect: external-effect-in-transaction
     kafka.send("telemetry-cleaned", sample.key(), sample.value().trim());
   }
 
   private void track(String path, String body) {
-    analytics.post().uri(path).body(body).retrieve().toBodilessEntity();
+    analytics.post().uri(path).body(body).retrieve().toBodilessEntity(); // expect: external-effect-in-transaction
   }
 }
