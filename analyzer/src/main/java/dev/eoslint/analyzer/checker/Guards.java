@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.checker.machine.Run;
 import dev.eoslint.analyzer.checker.machine.RunEvent;
 import dev.eoslint.analyzer.checker.machine.Scenario;
 import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.FailureDomain;
 import dev.eoslint.analyzer.model.Site;
 import java.util.HashMap;
@@ -57,7 +58,18 @@ final class Guards {
         ? Optional.empty()
         : Optional.ofNullable(history.at(failed).step())
             .filter(later -> !later.equals(harm.step()) && isElsewhere(later, mark))
-            .map(Step::site);
+            .map(later -> callOf(later, harm.step()));
+  }
+
+  /** Two requests through one adapter differ only in the calls that lead there. */
+  private static Site callOf(Step later, Step repeated) {
+    return later.site().equals(repeated.site())
+        ? later.path().stream()
+            .filter(call -> !repeated.path().contains(call))
+            .map(CallStep::site)
+            .findFirst()
+            .orElse(later.site())
+        : later.site();
   }
 
   private static boolean isElsewhere(Step later, Optional<Step> mark) {

@@ -145,6 +145,12 @@ final class Judge {
     complete &= run.end() != Run.End.OUT_OF_BUDGET;
     for (Harm harm : runner.harms(scenario).all()) {
       Blame blame = refined(harm, scenario, run);
+      if (harm.step().action() instanceof Step.Unseen
+          && !blame.cause().loses()
+          && blame.cause() != Cause.MARKED_LATE) {
+        // That a redelivery repeats an unknown call only matters where a check seems to stop it.
+        continue;
+      }
       if (blame.cause() == Cause.UNCONFIRMED_SEND
           && !runner.expect(scenario.routeOf(harm.record())).possible().contains(harm.step())) {
         standIns.add(harm.step());

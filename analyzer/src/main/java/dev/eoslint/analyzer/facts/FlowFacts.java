@@ -126,10 +126,10 @@ public final class FlowFacts {
   }
 
   /** Says what the search has shown to stop a repetition of {@code effect}, or to let one pass. */
-  public void guards(Effect effect, IdempotencyEvidence guard) {
+  public void guards(Site effect, List<CallStep> path, IdempotencyEvidence guard) {
     guards
-        .computeIfAbsent(effect.site(), site -> new LinkedHashMap<>())
-        .computeIfAbsent(effect.path(), path -> new LinkedHashSet<>())
+        .computeIfAbsent(effect, site -> new LinkedHashMap<>())
+        .computeIfAbsent(path, first -> new LinkedHashSet<>())
         .add(guard);
   }
 
@@ -140,15 +140,14 @@ public final class FlowFacts {
         .filter(each -> endsWith(each.getKey(), effect.path()))
         .findFirst()
         .map(
-            guard ->
-                Actions.copy(
-                    effect,
-                    Stream.concat(
-                            effect.evidence().stream().filter(IdempotencyEvidence::accepted),
-                            guard.getValue().stream())
-                        .distinct()
-                        .toList(),
-                    effect.path()))
+            shown ->
+                Stream.concat(
+                        effect.evidence().stream().filter(IdempotencyEvidence::accepted),
+                        shown.getValue().stream())
+                    .distinct()
+                    .toList())
+        .filter(evidence -> evidence.stream().anyMatch(IdempotencyEvidence::accepted))
+        .map(evidence -> Actions.copy(effect, evidence, effect.path()))
         .orElse(effect);
   }
 

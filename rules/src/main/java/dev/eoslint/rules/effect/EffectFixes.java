@@ -73,7 +73,12 @@ enum EffectFixes {
               + several
               + choice
               + KEEP_SENDING;
-      case DOCUMENT, SEARCH, OBJECT ->
+      case DOCUMENT ->
+          "Store it under %s, so that a retry overwrites it; if other code changes it later, only create it if it is absent."
+                  .formatted(id)
+              + several
+              + choice;
+      case SEARCH, OBJECT ->
           "Store it under %s, so that a retry overwrites it.".formatted(id) + several + choice;
       case SQL ->
           "In one transaction of the database (a Kafka transaction does not count), insert %s into a table with a unique key, and write only if the id is new."
@@ -98,7 +103,7 @@ enum EffectFixes {
           "Start it under %s, and have the engine reject a duplicate.".formatted(id) + choice;
       case FILE -> "Write one file per %s id instead of appending.".formatted(subject) + choice;
       case MAIL, NOTIFICATION, PROCESS ->
-          "Pass an idempotency key if the receiver supports one. Otherwise store %s after the call and skip known ids, which makes duplicates rare."
+          "Pass an idempotency key if the receiver supports one. Otherwise store %s (with the recipient, if there are several) after the call and skip known ids, which makes duplicates rare."
                   .formatted(id)
               + choice
               + KEEP_SENDING;
@@ -109,13 +114,13 @@ enum EffectFixes {
   String besideCheck(Effect effect) {
     return switch (effect.kind()) {
       case MAIL, NOTIFICATION, PROCESS ->
-          "Pass an idempotency key if the receiver supports one. Otherwise make this the last call before the mark is committed, which makes duplicates rare.";
+          "Pass an idempotency key if the receiver supports one. Otherwise make this the last call before the record is stored as processed, which makes duplicates rare.";
       default -> of(effect);
     };
   }
 
   String ofPlainInsert() {
-    return "Key the row by a unique %s id and insert it with ON CONFLICT DO NOTHING or MERGE."
+    return "Key the row by a unique %s id and insert it with ON CONFLICT DO NOTHING or MERGE (in MySQL, INSERT IGNORE)."
         .formatted(subject);
   }
 

@@ -86,7 +86,10 @@ public final class ExternalEffectInTransaction implements Rule {
                     .filter(
                         each -> isStartedByListener(each.effect(), flow) || isSeenRepeated(each)))
         .map(Flow.SideEffect::effect)
-        .filter(effect -> effect.isUnguarded() && !judged.contains(effect.site()))
+        .filter(
+            effect ->
+                effect.repetition() == Effect.Repetition.ADDS_ANOTHER_EFFECT
+                    && !judged.contains(effect.site()))
         .flatMap(effect -> IN_CALLBACK.problem(effect).stream());
   }
 

@@ -176,7 +176,18 @@ final class Lookups {
     return Long.bitCount(key.fields()) != 1
         || Long.bitCount(row.fields()) != 1
         || ((key.fields() | row.fields()) & Data.WHOLE) != 0
-        || (key.fields() == row.fields() && key.is(Data.AFFIXED) == row.affixed());
+        || (key.fields() == row.fields()
+            && (key.is(Data.AFFIXED) == row.affixed() || hasColumnLike(key, row)));
+  }
+
+  /** An entity can hold an id both as it is and inside a longer text. */
+  private static boolean hasColumnLike(Data key, Row row) {
+    return row.columns().values().stream()
+        .anyMatch(
+            value ->
+                value instanceof Data column
+                    && column.fields() == key.fields()
+                    && column.is(Data.AFFIXED) == key.is(Data.AFFIXED));
   }
 
   @Nullable Row read(Durable.Key key, Durable state) {

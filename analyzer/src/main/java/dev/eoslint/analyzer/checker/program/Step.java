@@ -37,6 +37,7 @@ public record Step(Site site, List<CallStep> path, String name, boolean lazy, Ac
 
   public boolean mayHarmWhenRepeated() {
     return action instanceof Send
+        || (action instanceof Unseen unseen && unseen.command())
         || (action instanceof Access access
             && (access.repetition() == Repetition.ADDS
                 || access.repetition() == Repetition.UNDECIDED));

@@ -8,7 +8,6 @@ import dev.eoslint.analyzer.dialect.effect.call.OperationName;
 import dev.eoslint.analyzer.dialect.effect.call.StoreAccess;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Receiver;
 import dev.eoslint.analyzer.dialect.effect.catalogue.RowStep;
-import dev.eoslint.analyzer.dialect.effect.guard.Check;
 import dev.eoslint.analyzer.dialect.effect.http.HttpRequests;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteJudge;
@@ -34,7 +33,9 @@ record EffectSteps(
       case KIND -> kind(step.text());
       case ONCE -> draft.mark(Draft.Mark.ONLY_ONCE);
       case LATER -> outcome.waits();
-      case ASKS -> store.checks(Check.Kind.LOOKUP);
+      case ASKS ->
+          store.looksUp(
+              step.operands().isEmpty() ? invocation.arguments() : objects.arguments(step));
       case READS -> store.happens(WriteDescription.read());
       case REPEATS -> store.happens(WriteDescription.set());
       case PUTS ->
@@ -42,6 +43,7 @@ record EffectSteps(
               writes
                   .puts(objects.arguments(step))
                   .rewriting(store.writtenBack(objects.arguments(step))));
+      case POPS -> store.happens(writes.pops());
       case TRIMS ->
           store.happens(
               StoreWrites.trims(
@@ -96,7 +98,7 @@ record EffectSteps(
     boolean found =
         invocation.arguments().stream()
             .anyMatch(argument -> argument.text().filter(words[0]::equals).isPresent());
-    return found && words.length > 1
+    return found && words.length > 1 && !writes.isScratchFile(objects.arguments(step))
         ? writes.adds(words[1])
         : step.operands().isEmpty() ? WriteDescription.set() : writes.puts(objects.arguments(step));
   }

@@ -65,6 +65,8 @@ record GeneratedValues() implements CallObserver, FlowTracker {
               ? new AbstractValue.Scalar(Value.unknown(call.site()), result.sources())
               : result;
       return Label.PARTITION.on(part, call.site(), call.method(), call.state());
+    } else if (result.asValue() instanceof Value.Random && isDate(call)) {
+      return AbstractValue.derivedFrom(result.sources());
     } else if (call.typeName().startsWith("java.util.concurrent.atomic.")) {
       return steppedField(call)
           .map(
@@ -121,10 +123,18 @@ record GeneratedValues() implements CallObserver, FlowTracker {
         || frame.entered().stream().limit(1).anyMatch(root -> root.owner().equals(frame.type()));
   }
 
-  /**
-   * A hash or an encoding of a random value is as random. A day's date is nearly always the same in
-   * a retry.
-   */
+  /** A day's date is nearly always the same in a retry, and is the key of many a daily total. */
+  private static boolean isDate(Invocation call) {
+    return call.calls("java.time.LocalDate", "now")
+        || call.method().equals("toLocalDate")
+        || call.state()
+            .attribute(call.argumentOrOpaque(0), PATTERN)
+            .flatMap(AbstractValue::text)
+            .filter(pattern -> !pattern.contains("mm"))
+            .isPresent();
+  }
+
+  /** A hash or an encoding of a random value is as random. */
   private static boolean converts(Invocation call) {
     return call.receiverAttribute(PATTERN)
         .map(

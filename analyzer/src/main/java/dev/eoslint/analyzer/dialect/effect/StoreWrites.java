@@ -7,7 +7,11 @@ import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteOperation;
 import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.query.CallStack;
+import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Effect.Basis;
 import java.util.List;
@@ -61,12 +65,38 @@ record StoreWrites(Invocation call, Draft draft) {
         : WriteDescription.of(operation, harm).guardedBy(DuplicateKeys.evidence(call));
   }
 
+  /** A loop that takes elements while there are any leaves nothing for a retry. */
+  WriteDescription pops() {
+    boolean drains =
+        CallStack.around(call.site(), call.frame()).stream()
+            .anyMatch(
+                level ->
+                    level.call().equals(call.site())
+                        && level.statement() instanceof Statement.Loop loop
+                        && loop.condition().stream()
+                            .flatMap(test -> Syntax.partsOf(test).stream())
+                            .anyMatch(
+                                part ->
+                                    part.site().equals(call.site())
+                                        || (loop.initialisers().isEmpty()
+                                            && part instanceof Expression.Call asked
+                                            && LibraryName.PRESENCE_TEST.matches(asked.name()))));
+    return drains
+        ? WriteDescription.unknown(Basis.SEEMS_REPEATABLE)
+        : adds("a retry removes another element");
+  }
+
+  /** A local file under a random name is mostly scratch space. */
+  boolean isScratchFile(List<AbstractValue> name) {
+    return LibraryName.LOCAL_FILE_API.matches(call.typeName())
+        && ValueOrigins.ofAll(name, call.state()).changesOnRetry();
+  }
+
   /** Describes a write that replaces what is there under the same keys. */
   WriteDescription puts(List<AbstractValue> keys) {
     List<AbstractValue> address = Stream.concat(draft.address().stream(), keys.stream()).toList();
     ValueOrigins key = ValueOrigins.ofAll(address, call.state());
-    if (key.changesOnRetry() && LibraryName.LOCAL_FILE_API.matches(call.typeName())) {
-      // A local file under a random name is mostly scratch space.
+    if (isScratchFile(address)) {
       return WriteDescription.unknown(Basis.SEEMS_REPEATABLE);
     }
     return draft.isPartlyUnseen() && !key.changesOnRetry()

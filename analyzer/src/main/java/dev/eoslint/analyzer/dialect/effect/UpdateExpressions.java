@@ -6,8 +6,10 @@ import dev.eoslint.analyzer.dialect.effect.call.Draft;
 import dev.eoslint.analyzer.dialect.effect.call.FieldUses;
 import dev.eoslint.analyzer.dialect.effect.call.FieldUses.Use;
 import dev.eoslint.analyzer.dialect.spi.TextParser;
+import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -56,8 +58,7 @@ record UpdateExpressions(Draft draft) {
   }
 
   /**
-   * Notes what a condition tests. A write is taken to supply what its condition finds absent,
-   * unless a comparison is the alternative.
+   * Notes what a condition tests. An update creates the key of a missing item without naming it.
    */
   void condition(String text) {
     List<MatchResult> comparisons = COMPARISON.matcher(text).results().toList();
@@ -74,8 +75,10 @@ record UpdateExpressions(Draft draft) {
         .filter(field -> comparisons.stream().noneMatch(test -> test.group(1).equals(field)))
         .forEach(
             field -> {
-              note(field, Use.COMPARED, "");
-              note(field, Use.SET, "");
+              note(field, Use.MATCHED, "absent");
+              if (Guess.KEY_ATTRIBUTE.matches(field.toLowerCase(Locale.ROOT))) {
+                note(field, Use.SET, "present");
+              }
             });
   }
 

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.pipeline.call;
 
 import dev.eoslint.analyzer.dialect.effect.call.CallObjects;
 import dev.eoslint.analyzer.dialect.effect.call.OperationName;
+import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.Words;
@@ -33,6 +34,14 @@ record CommandSigns(Invocation call, Collaborator target) {
             && !name.hasOnly(Guess.DISPATCHING_VERB))
         || Words.of(target.describe(call.method())).stream()
             .anyMatch(
-                word -> target.namesSystem(word) && !Guess.LOCAL_OR_REMOTE_WORD.matches(word));
+                word ->
+                    target.namesSystem(word)
+                        && !Guess.LOCAL_OR_REMOTE_WORD.matches(word)
+                        && !(word.equals("service") && makesResult(name)));
+  }
+
+  /** Any bean can be called a service, as in {@code pdf = pdfService.createPdf(order)}. */
+  private boolean makesResult(OperationName name) {
+    return name.hasOnly(Guess.IN_MEMORY_VERB) && !Syntax.isDropped(call.site(), call.frame());
   }
 }

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.pipeline.decision;
 
 import dev.eoslint.analyzer.checker.Violation.Cause;
+import dev.eoslint.analyzer.dialect.effect.guard.OptionalBranches;
 import dev.eoslint.analyzer.facts.Operation;
 import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.EvidenceClass;
@@ -40,8 +41,9 @@ record LossEvidence(FlowCode code) {
           conditionUnless(code.isTransactional() && code.loop().isPresent());
       // In a transaction, a duplicate check is the idempotency key that the headline check asks
       // for.
-      case MARKED_LATE, SHARED_KEY, INVERTED_CHECK, REDELIVERED, REASSIGNED ->
+      case MARKED_LATE, SHARED_KEY, INVERTED_CHECK, REASSIGNED ->
           conditionUnless(code.isTransactional());
+      case REDELIVERED -> conditionUnless(code.isTransactional() && !needsRecordWithoutId(loss));
       case SWALLOWED_IN_TRANSACTION,
           HANDLED_IN_TRANSACTION,
           NOT_REWOUND,
@@ -51,6 +53,14 @@ record LossEvidence(FlowCode code) {
           REPLAYED ->
           Optional.empty();
     };
+  }
+
+  /** No check can recognize a record without an id, and there may be none. */
+  private boolean needsRecordWithoutId(Loss repetition) {
+    return code.effectAt(repetition.step().site()).stream()
+        .flatMap(effect -> effect.evidence().stream())
+        .flatMap(guard -> code.trace().calls().at(guard.site()))
+        .anyMatch(check -> OptionalBranches.needsItsKey(check.site(), check.frame()));
   }
 
   /** A check may skip a mail on purpose, and what an unknown call does is not shown. */

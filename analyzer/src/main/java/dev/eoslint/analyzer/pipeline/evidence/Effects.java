@@ -33,6 +33,9 @@ import java.util.Optional;
 public record Effects(FlowCode code, Search search, FlowFacts flows) {
 
   public void addTo(FlowFact flow) {
+    if (code.isTransactional()) {
+      new LateMarks(code, search).addTo(flows);
+    }
     for (Event event : code.events(this::counts).toList()) {
       effectOf(event).ifPresent(effect -> add(effect, firstVisitOf(event), flow));
       Accesses.effectOf(event)
@@ -45,6 +48,21 @@ public record Effects(FlowCode code, Search search, FlowFacts flows) {
     }
   }
 
+  /**
+   * A lookup that stops a finished record on one route does not cover the others. A defeated guard
+   * has a finding of its own.
+   */
+  private boolean isRepeatedOnAnotherBranch(Event effect) {
+    return code.isTransactional()
+        && search
+            .violationsOf(effect)
+            .anyMatch(
+                each ->
+                    each.cause() == Violation.Cause.REDELIVERED
+                        && each.doubt().isEmpty()
+                        && !search.defeatsGuard(each));
+  }
+
   private void add(Effect effect, Event event, FlowFact flow) {
     if (effect.repetition() != Effect.Repetition.SAME_END_STATE
         && effect.evidence().stream().noneMatch(IdempotencyEvidence::accepted)) {
@@ -55,21 +73,18 @@ public record Effects(FlowCode code, Search search, FlowFacts flows) {
                   effect.evidence().stream()
                       .noneMatch(
                           rejected -> rejected.kind() == IdempotencyEvidence.Kind.DUPLICATE_CHECK))
+          .filter(check -> !isRepeatedOnAnotherBranch(event))
           .ifPresent(
               check ->
                   flows.guards(
-                      effect,
+                      effect.site(),
+                      effect.path(),
                       new IdempotencyEvidence(
                           check,
                           "what is stored with a finished record keeps it from running again",
                           true)));
     }
-    if (code.isTransactional()) {
-      search
-          .violationsOf(event)
-          .flatMap(each -> flawOfCheck(each).stream())
-          .forEach(flaw -> flows.guards(effect, flaw));
-    }
+
     Effect guarded = flows.withGuard(effect);
     Grounds found =
         search
@@ -80,28 +95,6 @@ public record Effects(FlowCode code, Search search, FlowFacts flows) {
             .and(readOnly(guarded, event));
     flow.affects(guarded, found.and(new GuardAssumptions(code, guarded, event).given(found)));
     flow.note(afterCommit(guarded, event));
-  }
-
-  /**
-   * Returns how a retry gets past a duplicate check that cannot commit together with its effect.
-   */
-  private Optional<IdempotencyEvidence> flawOfCheck(Violation repetition) {
-    if (repetition.cause() != Violation.Cause.MARKED_LATE || search.defeatsGuard(repetition)) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        repetition.followsFailure() && repetition.doubt().isEmpty()
-            ? new IdempotencyEvidence(
-                repetition.other(),
-                "if '%s' fails, the duplicate check lets the retry pass"
-                    .formatted(search.nameAt(repetition.other())),
-                false,
-                IdempotencyEvidence.Kind.LATER_FAILURE)
-            : new IdempotencyEvidence(
-                repetition.site(),
-                "the duplicate check lets a retry pass until its mark is stored",
-                false,
-                IdempotencyEvidence.Kind.LATE_MARK));
   }
 
   /**

@@ -247,7 +247,11 @@ public final class Search {
             .anyMatch(
                 event ->
                     Accesses.effectOf(event)
-                        .filter(effect -> access.relational() || passesLookups(violation, effect))
+                        .filter(
+                            effect ->
+                                access.relational()
+                                    || (event.frame().detachments() == 0
+                                        && passesLookups(violation, effect)))
                         .filter(
                             effect ->
                                 (!effect.isUnguarded()

@@ -75,6 +75,11 @@ class CreatingRowsTest {
       delimiter = '~',
       textBlock =
           """
+          READS_ONLY ~ cassandra.execute(QueryBuilder.selectFrom("a").all().build());
+          UNDECIDED ~ Files.writeString(Path.of(UUID.randomUUID().toString()), record.value());
+          UNDECIDED ~ new FileWriter("part-" + UUID.randomUUID(), true);
+          UNDECIDED ~ while (redis.opsForList().leftPop(record.key()) != null) {}
+          UNDECIDED ~ flows.newUntypedWorkflowStub("a", WorkflowOptions.newBuilder().setWorkflowId(record.key()).build()).start();
           ADDS_OR_FAILS ~ search.create(CreateRequest.of(request -> request.id(record.key())));
           ADDS_OR_FAILS ~ search.create(new CreateRequest.Builder<>().id(record.key()).build());
           ADDS_OR_FAILS ~ blobs.getBlobClient(record.key()).uploadFromFile("a");

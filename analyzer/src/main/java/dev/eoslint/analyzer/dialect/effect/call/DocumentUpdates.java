@@ -114,7 +114,7 @@ public final class DocumentUpdates {
     }
     FieldUses tested = new FieldUses(filter);
     FieldUses changed = new FieldUses(update);
-    Optional<String> rewritten = StoredReads.writtenBack(changed.of(Use.SET), call.state());
+    Optional<String> rewritten = StoredReads.writtenBack(changed.of(Use.SET), call);
     if (update.accumulation().isEmpty() && rewritten.isEmpty()) {
       return overwriting(filter, upserts, call);
     }
@@ -133,7 +133,7 @@ public final class DocumentUpdates {
   public static WriteDescription replacement(
       Draft document, Draft filter, boolean upserts, Invocation call) {
     return overwriting(filter, upserts, call)
-        .rewriting(StoredReads.writtenBack(new FieldUses(document).of(Use.MATCHED), call.state()));
+        .rewriting(StoredReads.writtenBack(new FieldUses(document).of(Use.MATCHED), call));
   }
 
   /** The values that the filter of an upsert asks for are the key of what it creates. */

@@ -28,7 +28,7 @@ public record StoreAccess(
     Invocation invocation, Draft draft, CallOutcome outcome, EffectReporter reporter) {
 
   /** Says that the result shows what the store holds. */
-  public void checks(Check.Kind kind) {
+  private void checks(Check.Kind kind) {
     Check check = Check.of(kind, outcome.call(), store(), invocation);
     if (draft.name().isPresent()) {
       StoreLog.checks(check, outcome.result(), invocation);
@@ -38,9 +38,13 @@ public record StoreAccess(
         draft.name().isPresent()
             ? Checks.resultOf(check, outcome.result(), invocation.state())
             : Checks.resultOf(check, outcome.result(), invocation));
-    if (kind() == EffectKind.KEY_VALUE_STORE && kind == Check.Kind.LOOKUP) {
-      outcome.returns(
-          StoredReads.readFrom(placeOf(invocation.arguments()), outcome.result(), invocation));
+  }
+
+  /** Says that the result is what the store holds under {@code keys}. */
+  public void looksUp(List<AbstractValue> keys) {
+    checks(Check.Kind.LOOKUP);
+    if (kind() == EffectKind.KEY_VALUE_STORE) {
+      outcome.returns(StoredReads.readFrom(placeOf(keys), outcome.result(), invocation));
     }
   }
 
@@ -73,9 +77,7 @@ public record StoreAccess(
   public Optional<String> writtenBack(List<AbstractValue> keys) {
     return kind() == EffectKind.KEY_VALUE_STORE && !draft.has(Draft.Mark.ONLY_ONCE)
         ? StoredReads.writtenBack(
-            placeOf(keys),
-            invocation.arguments().stream().skip(keys.size()).toList(),
-            invocation.state())
+            placeOf(keys), invocation.arguments().stream().skip(keys.size()).toList(), invocation)
         : Optional.empty();
   }
 

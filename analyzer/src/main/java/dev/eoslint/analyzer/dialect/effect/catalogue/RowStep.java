@@ -103,6 +103,7 @@ public record RowStep(Kind kind, List<Operand> operands, String text) {
     INERT(Subject.EFFECT),
     REPEATS(Subject.EFFECT, /* acts= */ true),
     PUTS(Subject.EFFECT, /* acts= */ true),
+    POPS(Subject.EFFECT, /* acts= */ true),
     TRIMS(Subject.EFFECT, /* acts= */ true),
     ADDS(Subject.EFFECT, /* acts= */ true),
     ADDS_IF(Subject.EFFECT, /* acts= */ true),

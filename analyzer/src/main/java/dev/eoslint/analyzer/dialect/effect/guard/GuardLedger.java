@@ -75,7 +75,13 @@ public final class GuardLedger {
     if (DuplicateKeys.areCaught(insert)) {
       DuplicateKeys.branch(Check.of(Check.Kind.CLAIM, call, store, insert), insert);
       return;
-    } else if (Checks.guardsOf(insert).stream().anyMatch(write::reverses)) {
+    } else if (Checks.guardsOf(insert).stream()
+        .anyMatch(
+            guard ->
+                write.reverses(guard)
+                    || (guard.found().isEmpty()
+                        && guard.check().column().isEmpty()
+                        && store.is(guard.check().store())))) {
       // A retry skips the insert, so the constraint is never violated.
       return;
     }

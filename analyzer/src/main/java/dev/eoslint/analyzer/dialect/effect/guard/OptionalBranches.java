@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Site;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
  * Finds a duplicate check in a branch that only some kinds of record take, while all go on to an
  * effect.
  */
-final class OptionalBranches {
+public final class OptionalBranches {
   private OptionalBranches() {}
 
   static boolean canSkip(Site check, Frame atCheck, Site effect, Frame atEffect) {
@@ -43,6 +44,42 @@ final class OptionalBranches {
                     && calledIn(branch.condition()).noneMatch(testedAgain::contains));
   }
 
+  /**
+   * Returns whether a check only runs if its key is there, as in {@code id != null &&
+   * inbox.existsById(id)}.
+   */
+  public static boolean needsItsKey(Site check, Frame frame) {
+    return CallStack.around(check, frame).stream()
+        .anyMatch(
+            level ->
+                level.statement() instanceof Statement.If branch
+                    && testsPresence(branch.condition())
+                    && Syntax.expressionsAround(level.call(), frame).stream()
+                        .filter(call -> call.site().equals(level.call()))
+                        .flatMap(call -> Syntax.argumentsOf(call).stream())
+                        .flatMap(key -> nameOf(key).stream())
+                        .anyMatch(
+                            key ->
+                                Syntax.partsOf(branch.condition()).stream()
+                                    .anyMatch(
+                                        part ->
+                                            !level.call().contains(part.site())
+                                                && nameOf(part).equals(Optional.of(key)))));
+  }
+
+  private static Optional<String> nameOf(Expression value) {
+    return value instanceof Expression.Call getter ? Optional.of(getter.name()) : value.lastName();
+  }
+
+  private static boolean testsPresence(Expression condition) {
+    return calledIn(condition).anyMatch(LibraryName.PRESENCE_TEST::matches)
+        || Syntax.partsOf(condition).stream()
+            .anyMatch(
+                part ->
+                    part instanceof Expression.Literal literal
+                        && literal.kind() == Expression.LiteralKind.NULL);
+  }
+
   /** What follows such a branch is its alternative, and may have a check of its own. */
   private static boolean returnsAnswer(Statement.If branch) {
     return Syntax.statementsIn(branch.whenTrue()).stream()
@@ -52,12 +89,7 @@ final class OptionalBranches {
   /** A test for a missing id, and a switch in the settings, are no kinds of record. */
   private static boolean asksParameter(Expression condition, CallStack.Enclosing level) {
     List<Expression> parts = Syntax.partsOf(condition);
-    return parts.stream()
-            .noneMatch(
-                part ->
-                    part instanceof Expression.Literal literal
-                        && literal.kind() == Expression.LiteralKind.NULL)
-        && calledIn(condition).noneMatch(LibraryName.PRESENCE_TEST::matches)
+    return !testsPresence(condition)
         && parts.stream()
             .anyMatch(
                 part ->

@@ -2,11 +2,15 @@ package dev.eoslint.analyzer.dialect.effect.guard;
 
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.CallObserver;
 import dev.eoslint.analyzer.engine.spi.FlowTracker;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.model.FailureDomain;
+import dev.eoslint.analyzer.model.Site;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,15 +68,18 @@ public record StoredReads() implements CallObserver, FlowTracker {
   }
 
   /** Names the value that a write to a place has calculated from a read of it, if there is one. */
-  public static Optional<String> writtenBack(Store place, List<AbstractValue> values, State state) {
+  public static Optional<String> writtenBack(
+      Store place, List<AbstractValue> values, Invocation write) {
+    State state = write.state();
     return Stream.concat(Computed.operandsOf(values, state), Computed.accumulated(state))
-        .filter(read -> read.store().equals(place))
+        .filter(read -> read.store().equals(place) && !isOfOtherKey(read, write))
         .findFirst()
         .map(any -> "the stored value");
   }
 
   /** As above, for the fields that a write to a document sets. */
-  public static Optional<String> writtenBack(Map<String, AbstractValue> fields, State state) {
+  public static Optional<String> writtenBack(Map<String, AbstractValue> fields, Invocation write) {
+    State state = write.state();
     return fields.entrySet().stream()
         .filter(field -> !IdempotencyNames.isBookkeeping(field.getKey()))
         .filter(
@@ -81,8 +88,41 @@ public record StoredReads() implements CallObserver, FlowTracker {
                     .anyMatch(
                         read ->
                             !read.store().isRelational()
-                                && read.column().equals(Optional.of(field.getKey()))))
+                                && read.column().equals(Optional.of(field.getKey()))
+                                && !isOfOtherKey(read, write)))
         .findFirst()
         .map(field -> "'" + field.getKey() + "'");
+  }
+
+  /** Unknown values cannot be compared, but within one method their names can. */
+  private static boolean isOfOtherKey(Check read, Invocation write) {
+    Set<String> asked = namesAt(read.site(), write.frame());
+    return read.path().equals(write.frame().path())
+        && !namesAt(write.site(), write.frame()).containsAll(asked);
+  }
+
+  /** Returns the variables and getters in the receiver and the first argument of a call. */
+  private static Set<String> namesAt(Site call, Frame frame) {
+    Stream<Expression> key =
+        Syntax.expressionsAround(call, frame).stream()
+            .filter(code -> code.site().equals(call))
+            .flatMap(code -> Syntax.argumentsOf(code).stream().limit(1))
+            .flatMap(first -> Syntax.partsOf(first).stream())
+            .flatMap(
+                part ->
+                    part
+                        .simpleName()
+                        .flatMap(name -> Syntax.initialiserOf(name, call, frame))
+                        .map(Syntax::partsOf)
+                        .orElse(List.of(part))
+                        .stream());
+    return Stream.concat(
+            Syntax.receiverAt(call, frame).flatMap(Expression::variableName).stream(),
+            key.flatMap(
+                part ->
+                    part instanceof Expression.Call getter && getter.arguments().isEmpty()
+                        ? Stream.of(getter.name())
+                        : part.simpleName().stream()))
+        .collect(Collectors.toSet());
   }
 }

@@ -165,8 +165,7 @@ public final class HttpRequests {
             path.origins(), "a retry sends the PUT to a different URL because of '%s'"::formatted);
     return WriteDescription.of(WriteOperation.UPSERT)
         .under(key)
-        .rewriting(
-            StoredReads.writtenBack(path.place(), draft.body().stream().toList(), request.state()))
+        .rewriting(StoredReads.writtenBack(path.place(), draft.body().stream().toList(), request))
         .carrying(draft.keys(request));
   }
 

@@ -129,7 +129,12 @@ public final class EntityMappings {
   }
 
   private Identifier kind(List<Annotation> annotations, TypeSymbol owner) {
-    if (isMarked("generated", annotations, owner)) {
+    // Since Hibernate 6, a project names its own generator on an annotation of its own.
+    boolean custom =
+        annotations.stream()
+            .flatMap(each -> owner.resolveName(each.name()).flatMap(JavaType::symbol).stream())
+            .anyMatch(own -> own.declaration().annotation("IdGeneratorType").isPresent());
+    if (custom || isMarked("generated", annotations, owner)) {
       return Identifier.GENERATED;
     }
     return isMarked("given-if-missing", annotations, owner)

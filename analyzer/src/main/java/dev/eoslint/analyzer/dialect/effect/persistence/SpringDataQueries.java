@@ -121,7 +121,8 @@ record SpringDataQueries(EffectReporter reporter) {
    */
   private static boolean writes(Annotation query, MethodSymbol method, Invocation invocation) {
     return text(query, "value", method, invocation)
-        .filter(text -> new StatementShape(text).writes())
+        .map(StatementShape::new)
+        .filter(shape -> shape.writes() || shape.drawsFromSequence())
         .isPresent();
   }
 
