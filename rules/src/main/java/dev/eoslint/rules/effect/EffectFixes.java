@@ -55,9 +55,11 @@ enum EffectFixes {
 
   String of(Effect effect) {
     String id = "the " + subject + " id";
-    String choice = " " + choiceOfId;
-    // Under the id alone, the objects of one event would overwrite each other.
-    String several = " If one %s saves several, give each its own suffix.".formatted(subject);
+    // Under the id alone, all but one of the writes or requests of an event would be dropped.
+    String choice =
+        " If one %s %s several, give each its own suffix, such as the item or recipient. "
+                .formatted(subject, effect.kind().domain().remembers() ? "saves" : "makes")
+            + choiceOfId;
     return switch (effect.kind()) {
       case HTTP ->
           "Send an idempotency key, which the server must honor: %s."
@@ -68,18 +70,16 @@ enum EffectFixes {
               + choice;
       case PAYMENT -> "Pass %s as the provider's idempotency key.".formatted(id) + choice;
       case ENTITY ->
-          "Store %s in a column with a unique constraint, and save only if no row has it yet."
+          "Store %s in a column with a unique constraint, and save only if no row has it yet. If rows get deleted or several writes belong together, keep the ids in a table of their own, in the same database transaction."
                   .formatted(id)
-              + several
               + choice
               + KEEP_SENDING;
       case DOCUMENT ->
           "Store it under %s, so that a retry overwrites it; if other code changes it later, only create it if it is absent."
                   .formatted(id)
-              + several
               + choice;
       case SEARCH, OBJECT ->
-          "Store it under %s, so that a retry overwrites it.".formatted(id) + several + choice;
+          "Store it under %s, so that a retry overwrites it.".formatted(id) + choice;
       case SQL ->
           "In one transaction of the database (a Kafka transaction does not count), insert %s into a table with a unique key, and write only if the id is new."
                   .formatted(id)
@@ -96,14 +96,14 @@ enum EffectFixes {
               + choice
               + KEEP_SENDING;
       case MESSAGE ->
-          "Set the broker's deduplication id to %s, or have the receiver deduplicate on it."
+          "Set the broker's deduplication id to %s, or put it into the message and have the receiver deduplicate on it."
                   .formatted(id)
               + choice;
       case WORKFLOW ->
           "Start it under %s, and have the engine reject a duplicate.".formatted(id) + choice;
       case FILE -> "Write one file per %s id instead of appending.".formatted(subject) + choice;
       case MAIL, NOTIFICATION, PROCESS ->
-          "Pass an idempotency key if the receiver supports one. Otherwise store %s (with the recipient, if there are several) after the call and skip known ids, which makes duplicates rare."
+          "Pass an idempotency key if the receiver supports one. Otherwise store %s after the call and skip known ids, which makes duplicates rare."
                   .formatted(id)
               + choice
               + KEEP_SENDING;
@@ -125,7 +125,8 @@ enum EffectFixes {
   }
 
   String ofUnknownCall() {
-    return "Pass an 'idempotencyKey' that the receiver deduplicates on. " + choiceOfId;
+    return "Pass an 'idempotencyKey' that the receiver deduplicates on, another one for each call. "
+        + choiceOfId;
   }
 
   private String header(String call) {

@@ -6,6 +6,8 @@ import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.EvidenceClass;
+import dev.eoslint.analyzer.model.FailureDomain;
+import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.FlowTrait;
 import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.model.KafkaApplication;
@@ -86,8 +88,27 @@ public final class ExternalEffectWithoutIdempotencyKey implements Rule {
     new ProvenHarms(application, ProvenHarm.Kind.GUARD_DEFEATED)
         .problems().stream()
             .filter(flaw -> !unprotected.contains(flaw.site()))
+            .map(flaw -> withFixForItsStore(flaw, application))
             .forEach(problems::add);
     return problems;
+  }
+
+  /** Only a relational database can store an id in the same transaction as the write. */
+  private static Problem withFixForItsStore(Problem flaw, KafkaApplication application) {
+    return application.flows().stream()
+        .flatMap(flow -> flow.effects().stream())
+        .map(Flow.SideEffect::effect)
+        .filter(effect -> effect.site().equals(flaw.site()))
+        .findFirst()
+        .map(
+            effect ->
+                flaw.withFix(
+                    (effect.kind().domain() == FailureDomain.RELATIONAL_DATABASE
+                            ? flaw.fix()
+                            : EffectFixes.FOR_RECORD.of(effect))
+                        + " "
+                        + SettingsEntry.of(effect)))
+        .orElse(flaw);
   }
 
   /** A poll loop that is reported for never committing gets no record twice. */

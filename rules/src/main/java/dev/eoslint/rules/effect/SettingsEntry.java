@@ -30,29 +30,33 @@ final class SettingsEntry {
                                 lastName(call.substring(0, call.lastIndexOf('.'))),
                                 lastName(call),
                                 effect)))
-        .orElse(
-            "If a repeat is safe, give the call a method of its own, and list that in 'repeats' under 'effects' in .eoslint.yml.");
+        .orElseGet(
+            () ->
+                "If a repeat is safe, give the call a method of its own, and declare that in .eoslint.yml: effects: [{type: CLASS, kind: %s, repeats: [METHOD]}]"
+                    .formatted(kindOf(effect)));
+  }
+
+  private static String kindOf(Effect effect) {
+    return switch (effect.kind().domain()) {
+      case RELATIONAL_DATABASE -> "database";
+      case NOSQL_DATABASE -> "nosql-database";
+      case KEY_VALUE_STORE -> "key-value-store";
+      case SEARCH_INDEX -> "search-index";
+      case OBJECT_STORE -> "object-store";
+      case MESSAGE_BROKER -> "message-broker";
+      case FILE_SYSTEM -> "file";
+      case MACHINE -> "process";
+      case REMOTE_SERVICE -> "remote-service";
+    };
   }
 
   private static String entry(String type, String method, Effect effect) {
-    String kind =
-        switch (effect.kind().domain()) {
-          case RELATIONAL_DATABASE -> "database";
-          case NOSQL_DATABASE -> "nosql-database";
-          case KEY_VALUE_STORE -> "key-value-store";
-          case SEARCH_INDEX -> "search-index";
-          case OBJECT_STORE -> "object-store";
-          case MESSAGE_BROKER -> "message-broker";
-          case FILE_SYSTEM -> "file";
-          case MACHINE -> "process";
-          case REMOTE_SERVICE -> "remote-service";
-        };
     String keys =
         effect.kind() == EffectKind.HTTP
             ? " (for a header or field of another name, use 'keys: [NAME]' in place of 'repeats')"
             : "";
     return "If a repeat is safe, declare that in .eoslint.yml%s: effects: [{type: %s, kind: %s, repeats: [%s]}]"
-        .formatted(keys, type, kind, method);
+        .formatted(keys, type, kindOf(effect), method);
   }
 
   private static String lastName(String dotted) {

@@ -190,7 +190,7 @@ final class HarmTexts {
           at(
               harm,
               "A redelivery can repeat this write in spite of the duplicate check.",
-              "The write can be permanent while the check still lets its record pass.",
+              "The write can be permanent while the check still lets its record pass, or the lookup before it is there for something else.",
               "Store the event id in the same transaction as the write, and skip every record whose id is already stored.",
               "");
       case SECONDARY_LOST ->

@@ -104,17 +104,24 @@ public final class EffectReporter implements CallObserver {
             .filter(type -> !type.isVariable())
             .map(JavaType::name)
             .filter(type -> catalogue.isDeclared(type) || !catalogue.knows(type));
-    return () ->
-        new Effect(
-            site,
-            kind,
-            call,
-            judged.repetition(),
-            judged.reason(),
-            Stream.concat(judged.evidence().stream(), guards.get().stream()).toList(),
-            path,
-            settled.contains(site) && !committed.contains(site) ? Basis.CODE : judged.basis(),
-            declarable);
+    return () -> {
+      boolean withdrawn = settled.contains(site) && !committed.contains(site);
+      // An insert that is always rolled back leaves no row for a retry to fail on.
+      Effect.Repetition repetition =
+          withdrawn && judged.repetition() == Effect.Repetition.ADDS_OR_FAILS
+              ? Effect.Repetition.UNDECIDED
+              : judged.repetition();
+      return new Effect(
+          site,
+          kind,
+          call,
+          repetition,
+          judged.reason(),
+          Stream.concat(judged.evidence().stream(), guards.get().stream()).toList(),
+          path,
+          withdrawn ? Basis.CODE : judged.basis(),
+          declarable);
+    };
   }
 
   /** Adds what the settings and the annotations of the calling methods say of a write. */

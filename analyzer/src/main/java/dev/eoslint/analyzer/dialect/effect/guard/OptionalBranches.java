@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
+import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Site;
 import java.util.List;
 import java.util.Optional;
@@ -49,35 +50,47 @@ public final class OptionalBranches {
    * inbox.existsById(id)}.
    */
   public static boolean needsItsKey(Site check, Frame frame) {
-    return CallStack.around(check, frame).stream()
+    return Stream.concat(frame.path().stream().map(CallStep::site), Stream.of(check))
         .anyMatch(
-            level ->
-                level.statement() instanceof Statement.If branch
-                    && testsPresence(branch.condition())
-                    && Syntax.expressionsAround(level.call(), frame).stream()
-                        .filter(call -> call.site().equals(level.call()))
-                        .flatMap(call -> Syntax.argumentsOf(call).stream())
-                        .flatMap(key -> nameOf(key).stream())
-                        .anyMatch(
-                            key ->
-                                Syntax.partsOf(branch.condition()).stream()
-                                    .anyMatch(
-                                        part ->
-                                            !level.call().contains(part.site())
-                                                && nameOf(part).equals(Optional.of(key)))));
+            call -> {
+              Set<String> keys =
+                  Syntax.expressionsAround(call, frame).stream()
+                      .filter(code -> code.site().equals(call))
+                      .flatMap(code -> Syntax.argumentsOf(code).stream())
+                      .flatMap(
+                          key ->
+                              key instanceof Expression.Binary
+                                  ? Syntax.partsOf(key).stream()
+                                  : Stream.of(key))
+                      .flatMap(key -> nameOf(key).stream())
+                      .collect(Collectors.toSet());
+              return Syntax.methodAround(call, frame).stream()
+                  .flatMap(method -> CallStack.partsOf(method, Expression.class))
+                  .filter(test -> test.site().compareTo(call) < 0 && !test.site().contains(call))
+                  .flatMap(OptionalBranches::testedForPresence)
+                  .flatMap(tested -> nameOf(tested).stream())
+                  .anyMatch(keys::contains);
+            });
+  }
+
+  private static Stream<Expression> testedForPresence(Expression test) {
+    if (test instanceof Expression.Binary comparison) {
+      List<Expression> sides = List.of(comparison.left(), comparison.right());
+      return sides.stream()
+              .anyMatch(
+                  side ->
+                      side instanceof Expression.Literal literal
+                          && literal.kind() == Expression.LiteralKind.NULL)
+          ? sides.stream()
+          : Stream.empty();
+    }
+    return test instanceof Expression.Call call && LibraryName.PRESENCE_TEST.matches(call.name())
+        ? Stream.concat(call.scope().stream(), call.arguments().stream())
+        : Stream.empty();
   }
 
   private static Optional<String> nameOf(Expression value) {
     return value instanceof Expression.Call getter ? Optional.of(getter.name()) : value.lastName();
-  }
-
-  private static boolean testsPresence(Expression condition) {
-    return calledIn(condition).anyMatch(LibraryName.PRESENCE_TEST::matches)
-        || Syntax.partsOf(condition).stream()
-            .anyMatch(
-                part ->
-                    part instanceof Expression.Literal literal
-                        && literal.kind() == Expression.LiteralKind.NULL);
   }
 
   /** What follows such a branch is its alternative, and may have a check of its own. */
@@ -89,7 +102,7 @@ public final class OptionalBranches {
   /** A test for a missing id, and a switch in the settings, are no kinds of record. */
   private static boolean asksParameter(Expression condition, CallStack.Enclosing level) {
     List<Expression> parts = Syntax.partsOf(condition);
-    return !testsPresence(condition)
+    return parts.stream().flatMap(OptionalBranches::testedForPresence).findAny().isEmpty()
         && parts.stream()
             .anyMatch(
                 part ->

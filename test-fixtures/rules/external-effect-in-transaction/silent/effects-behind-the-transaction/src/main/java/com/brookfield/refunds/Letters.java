@@ -15,7 +15,7 @@ public class Letters {
 
     @Async
     public void write(String refund) {
-        http.postForLocation("https://print.example/letters", refund);
+        http.put("https://print.example/letters/" + refund, refund);
     }
 
     @TransactionalEventListener(phase = TransactionPhase.AFTER_COMMIT)

@@ -19,7 +19,7 @@ class CoreSampleListener {
 
   @KafkaListener(topics = "core-samples")
   void onSample(CoreSample sample) {
-    jdbc.sql(
+    jdbc.sql( // expect: external-effect-in-transaction (info)
             """
             INSERT INTO core_sample (barcode, well, depth_cm)
             VALUES (:barcode, :well, :depthCm)
