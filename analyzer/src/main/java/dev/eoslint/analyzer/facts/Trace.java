@@ -229,7 +229,7 @@ public final class Trace {
 
   /** Returns the outermost such annotation around {@code step}. */
   public Optional<Site> kafkaByDefault(TracedStep step) {
-    return outermost(kafkaByDefault, step);
+    return outermost(kafkaByDefault, step.frame());
   }
 
   /** Says that a framework calls {@code method} only after a transaction has committed. */
@@ -237,13 +237,13 @@ public final class Trace {
     afterCommit.put(method, declaration);
   }
 
-  /** Returns where the outermost such method around {@code step} is declared to be one. */
-  public Optional<Site> afterCommit(TracedStep step) {
-    return outermost(afterCommit, step);
+  /** Returns where the outermost such method of {@code frame} is declared to be one. */
+  public Optional<Site> afterCommit(Frame frame) {
+    return outermost(afterCommit, frame);
   }
 
-  private static Optional<Site> outermost(Map<MethodSymbol, Site> marks, TracedStep step) {
-    return step.frame().entered().stream().filter(marks::containsKey).findFirst().map(marks::get);
+  private static Optional<Site> outermost(Map<MethodSymbol, Site> marks, Frame frame) {
+    return frame.entered().stream().filter(marks::containsKey).findFirst().map(marks::get);
   }
 
   /** Returns the matching steps, without the start-up work of beans, which is no listener's. */

@@ -47,6 +47,11 @@ public record Transactions(
         || inside(TransactionBoundary.Kind.COMPLETED).isPresent();
   }
 
+  /** Returns whether only Kafka transactions are open. */
+  public boolean isKafkaAlone() {
+    return !kafka.isEmpty() && boundary.isEmpty();
+  }
+
   /** Returns whether no transaction of any kind is bound to the thread. */
   public boolean isNone() {
     return kafka.isEmpty()

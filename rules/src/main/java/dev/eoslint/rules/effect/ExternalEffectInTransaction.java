@@ -9,7 +9,6 @@ import dev.eoslint.analyzer.model.FlowTrait;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Site;
-import dev.eoslint.analyzer.model.Suspect;
 import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Needs;
@@ -84,7 +83,8 @@ public final class ExternalEffectInTransaction implements Rule {
         .flatMap(
             flow ->
                 flow.effects().stream()
-                    .filter(each -> isHandedOff(each.effect(), flow) || isSeenRepeated(each)))
+                    .filter(
+                        each -> isStartedByListener(each.effect(), flow) || isSeenRepeated(each)))
         .map(Flow.SideEffect::effect)
         .filter(
             effect ->
@@ -93,19 +93,11 @@ public final class ExternalEffectInTransaction implements Rule {
         .flatMap(effect -> IN_CALLBACK.problem(effect).stream());
   }
 
-  /**
-   * The search reports only the loss of a task that nothing waits for, but each retry starts it
-   * too.
-   */
-  private static boolean isHandedOff(Effect effect, Flow flow) {
+  private static boolean isStartedByListener(Effect effect, Flow flow) {
     return flow.origin().kind() == Flow.Kind.LISTENER
-        && flow.review().suspects().stream()
-            .filter(suspect -> suspect.kind() == Suspect.Kind.HAND_OFF)
-            .map(Suspect::site)
-            .anyMatch(
-                start ->
-                    start.contains(effect.site())
-                        || effect.path().stream().map(CallStep::site).anyMatch(start::contains));
+        && flow.origin()
+            .declaration()
+            .contains(effect.path().stream().map(CallStep::site).findFirst().orElse(effect.site()));
   }
 
   private static boolean isSeenRepeated(Flow.SideEffect effect) {

@@ -84,7 +84,9 @@ record DatabaseHazards(Trace trace, Producers producers) {
                     .filter(write -> send.follows(write) && commitsBefore(write, send))
                     .findFirst())
         .map(write -> split(send, write, SplitWrite.Order.DATABASE_FIRST))
-        .or(() -> trace.afterCommit(send).map(callback -> afterUnseenWrite(send, callback)));
+        .or(
+            () ->
+                trace.afterCommit(send.frame()).map(callback -> afterUnseenWrite(send, callback)));
   }
 
   /** A callback for a commit shows that there is a change, even if a library has made it. */

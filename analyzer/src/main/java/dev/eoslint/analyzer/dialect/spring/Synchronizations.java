@@ -75,8 +75,7 @@ final class Synchronizations implements ThirdPartySemantics {
    * A Kafka transaction manager runs no callbacks unless it is told to, and then after the offsets.
    */
   private static boolean isInKafkaAlone(Frame frame) {
-    Transactions around = Transactions.around(frame);
-    return !around.kafka().isEmpty() && around.boundary().isEmpty();
+    return Transactions.around(frame).isKafkaAlone();
   }
 
   private static void run(

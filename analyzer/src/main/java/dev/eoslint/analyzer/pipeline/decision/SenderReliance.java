@@ -41,7 +41,8 @@ record SenderReliance(FlowCode code, FactCollector facts) {
   boolean isOn(Loss loss) {
     Site send = loss.site();
     return code.has(event -> event.is(Operation.Basic.DATABASE_WRITE))
-        || code.trace().has(step -> step.isSend() && code.trace().afterCommit(step).isPresent())
+        || code.trace()
+            .has(step -> step.isSend() && code.trace().afterCommit(step.frame()).isPresent())
         || trustsAnswer(send)
         || code.trace().calls().all().anyMatch(Advices::retries)
         || facts.seen(DeliveryDependency.class).stream().anyMatch(step -> step.send().equals(send))

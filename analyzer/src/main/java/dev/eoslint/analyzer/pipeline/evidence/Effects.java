@@ -85,6 +85,15 @@ public record Effects(FlowCode code, Search search, FlowFacts flows) {
                           true)));
     }
 
+    afterOffsets(event)
+        .ifPresent(
+            callback ->
+                flows.guards(
+                    effect.site(),
+                    effect.path(),
+                    new IdempotencyEvidence(
+                        callback, "it runs only after the Kafka transaction has committed", true)));
+
     Effect guarded = flows.withGuard(effect);
     Grounds found =
         search
@@ -95,6 +104,19 @@ public record Effects(FlowCode code, Search search, FlowFacts flows) {
             .and(readOnly(guarded, event));
     flow.affects(guarded, found.and(new GuardAssumptions(code, guarded, event).given(found)));
     flow.note(afterCommit(guarded, event));
+  }
+
+  /** Without a database transaction, a callback for the commit waits for that of the offsets. */
+  private Optional<Site> afterOffsets(Event event) {
+    return code.trace()
+        .afterCommit(event.frame())
+        .filter(
+            callback ->
+                Transactions.around(event.frame()).isNone()
+                    && !event.starters().isEmpty()
+                    && event.starters().stream()
+                        .map(Transactions::around)
+                        .allMatch(Transactions::isKafkaAlone));
   }
 
   /**
