@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteOperation;
 import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.jdk.TemporaryFiles;
 import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.Invocation;
@@ -97,7 +98,9 @@ record StoreWrites(Invocation call, Draft draft) {
     List<AbstractValue> address = Stream.concat(draft.address().stream(), keys.stream()).toList();
     ValueOrigins key = ValueOrigins.ofAll(address, call.state());
     if (isScratchFile(address)) {
-      return WriteDescription.unknown(Basis.SEEMS_REPEATABLE);
+      return address.stream().allMatch(TemporaryFiles::isName)
+          ? WriteDescription.set()
+          : WriteDescription.unknown(Basis.SEEMS_REPEATABLE);
     }
     return draft.isPartlyUnseen() && !key.changesOnRetry()
         ? WriteDescription.unknown(Basis.CODE)

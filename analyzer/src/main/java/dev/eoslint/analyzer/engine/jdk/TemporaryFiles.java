@@ -19,7 +19,7 @@ import java.util.Set;
  * File.createTempFile}. It does not for their parent, or for a file inside such a directory, which
  * can have the same name each time.
  */
-final class TemporaryFiles implements LibrarySemantics {
+public final class TemporaryFiles implements LibrarySemantics {
 
   private static final String FILES = "java.nio.file.Files";
   private static final String PATH = "java.nio.file.Path";
@@ -30,12 +30,20 @@ final class TemporaryFiles implements LibrarySemantics {
 
   private static final Set<String> OF_FILES = Set.of("createTempFile", "createTempDirectory");
 
+  private static final Set<String> MAKERS_OF_FILES =
+      Set.of("Files.createTempFile()", "File.createTempFile()");
   private static final Set<String> SAME =
       Set.of("toAbsolutePath", "toRealPath", "normalize", "getAbsoluteFile", "getCanonicalFile");
 
   @Override
   public Optional<AbstractValue> call(Invocation invocation) {
     return invocation.receiver().isPresent() ? onFile(invocation) : creation(invocation);
+  }
+
+  /** Returns whether {@code value} is the name of a temporary file. */
+  public static boolean isName(AbstractValue value) {
+    return value.asValue() instanceof Value.Random random
+        && MAKERS_OF_FILES.contains(random.evidence());
   }
 
   private static Optional<AbstractValue> creation(Invocation invocation) {
