@@ -178,6 +178,13 @@ public final class Syntax {
         && alone.expression().site().equals(expression);
   }
 
+  /** Returns the arguments of the call at {@code site}. */
+  public static Stream<Expression> argumentsAt(Site site, Frame frame) {
+    return expressionsAround(site, frame).stream()
+        .filter(each -> each.site().equals(site))
+        .flatMap(each -> argumentsOf(each).stream());
+  }
+
   /** Returns what the call at {@code site} is made on. */
   public static Optional<Expression> receiverAt(Site site, Frame frame) {
     return expressionsAround(site, frame).stream()

@@ -25,7 +25,7 @@ public final class OptionalBranches {
     if (atEffect.conditions().containsAll(atCheck.conditions())) {
       return false;
     }
-    // The effect may stand in the same branch, or under another test of the same thing.
+    // The effect may be in the same branch, or under another test of the same thing.
     Set<String> testedAgain =
         CallStack.around(effect, atEffect).stream()
             .flatMap(
@@ -51,26 +51,25 @@ public final class OptionalBranches {
    */
   public static boolean needsItsKey(Site check, Frame frame) {
     return Stream.concat(frame.path().stream().map(CallStep::site), Stream.of(check))
-        .anyMatch(
-            call -> {
-              Set<String> keys =
-                  Syntax.expressionsAround(call, frame).stream()
-                      .filter(code -> code.site().equals(call))
-                      .flatMap(code -> Syntax.argumentsOf(code).stream())
-                      .flatMap(
-                          key ->
-                              key instanceof Expression.Binary
-                                  ? Syntax.partsOf(key).stream()
-                                  : Stream.of(key))
-                      .flatMap(key -> nameOf(key).stream())
-                      .collect(Collectors.toSet());
-              return Syntax.methodAround(call, frame).stream()
-                  .flatMap(method -> CallStack.partsOf(method, Expression.class))
-                  .filter(test -> test.site().compareTo(call) < 0 && !test.site().contains(call))
-                  .flatMap(OptionalBranches::testedForPresence)
-                  .flatMap(tested -> nameOf(tested).stream())
-                  .anyMatch(keys::contains);
-            });
+        .anyMatch(call -> followsPresenceTestOfArgument(call, frame));
+  }
+
+  private static boolean followsPresenceTestOfArgument(Site call, Frame frame) {
+    Set<String> keys =
+        Syntax.argumentsAt(call, frame)
+            .flatMap(
+                key ->
+                    key instanceof Expression.Binary
+                        ? Syntax.partsOf(key).stream()
+                        : Stream.of(key))
+            .flatMap(key -> nameOf(key).stream())
+            .collect(Collectors.toSet());
+    return Syntax.methodAround(call, frame).stream()
+        .flatMap(method -> CallStack.partsOf(method, Expression.class))
+        .filter(test -> test.site().compareTo(call) < 0 && !test.site().contains(call))
+        .flatMap(OptionalBranches::testedForPresence)
+        .flatMap(tested -> nameOf(tested).stream())
+        .anyMatch(keys::contains);
   }
 
   private static Stream<Expression> testedForPresence(Expression test) {

@@ -104,9 +104,8 @@ public record StoredReads() implements CallObserver, FlowTracker {
   /** Returns the variables and getters in the receiver and the first argument of a call. */
   private static Set<String> namesAt(Site call, Frame frame) {
     Stream<Expression> key =
-        Syntax.expressionsAround(call, frame).stream()
-            .filter(code -> code.site().equals(call))
-            .flatMap(code -> Syntax.argumentsOf(code).stream().limit(1))
+        Syntax.argumentsAt(call, frame)
+            .limit(1)
             .flatMap(first -> Syntax.partsOf(first).stream())
             .flatMap(
                 part ->

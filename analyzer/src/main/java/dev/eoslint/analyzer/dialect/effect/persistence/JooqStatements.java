@@ -54,11 +54,7 @@ record JooqStatements(Site site, Frame frame) {
    * execute(query)} is.
    */
   Optional<String> textOfArgument() {
-    return Syntax.expressionsAround(site, frame).stream()
-        .filter(call -> call.site().equals(site))
-        .flatMap(call -> Syntax.argumentsOf(call).stream())
-        .findFirst()
-        .flatMap(this::textOf);
+    return Syntax.argumentsAt(site, frame).findFirst().flatMap(this::textOf);
   }
 
   private Optional<String> textOf(Expression query) {
