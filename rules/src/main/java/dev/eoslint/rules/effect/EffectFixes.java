@@ -120,7 +120,7 @@ enum EffectFixes {
   }
 
   String ofPlainInsert() {
-    return "Key the row by a unique %s id and insert it with ON CONFLICT DO NOTHING or MERGE (in MySQL, INSERT IGNORE)."
+    return "Key the row by a unique %s id and insert it with ON CONFLICT DO NOTHING or MERGE (in MySQL, ON DUPLICATE KEY UPDATE)."
         .formatted(subject);
   }
 
