@@ -92,6 +92,9 @@ final class CatalogueCall {
 
   private void execute(RowStep step) {
     switch (step.kind().subject()) {
+      case CHOICE -> {
+        // It held, or the row would not have been chosen.
+      }
       case RESULT -> result(step).filter(result -> !outcome.isCheck()).ifPresent(outcome::returns);
       case REQUEST -> request.execute(step);
       case STATEMENT -> statement.execute(step);

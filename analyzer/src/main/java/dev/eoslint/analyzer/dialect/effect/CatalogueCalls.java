@@ -11,6 +11,7 @@ import dev.eoslint.analyzer.dialect.effect.guard.DuplicateKeys;
 import dev.eoslint.analyzer.dialect.effect.http.RequestInterceptors;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.domain.ScalarType;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
@@ -18,6 +19,7 @@ import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.List;
 import java.util.Locale;
@@ -79,7 +81,13 @@ final class CatalogueCalls implements LibrarySemantics {
     if (rules.isEmpty() || !isFollowed(rules.get(), invocation)) {
       return Optional.empty();
     }
-    Optional<CallRule> rule = rules.get().rule(invocation.method(), invocation.arguments().size());
+    Optional<CallRule> rule =
+        rules
+            .get()
+            .rule(
+                invocation.method(),
+                invocation.arguments().size(),
+                choice -> holds(choice, invocation));
     if (rule.isEmpty() || rule.get().isInert()) {
       return Optional.empty();
     }
@@ -92,6 +100,43 @@ final class CatalogueCalls implements LibrarySemantics {
             .findFirst()
             .map(step -> new Unsent(invocation, receiver, step));
     return Optional.of(result);
+  }
+
+  /** Tells overloads of one length apart, and options that change what a call does. */
+  private static boolean holds(RowStep choice, Invocation call) {
+    CallObjects objects = new CallObjects(call);
+    List<AbstractValue> tested =
+        choice.operands().isEmpty() ? call.arguments() : objects.arguments(choice);
+    return choice.kind() == RowStep.Kind.IF_GIVEN
+        || tested.stream()
+            .flatMap(
+                value ->
+                    (choice.kind() == RowStep.Kind.IF_TYPE
+                            ? simpleType(value, objects)
+                            : spelling(value.asValue()))
+                        .stream())
+            .anyMatch(choice::lists);
+  }
+
+  private static Optional<String> simpleType(AbstractValue value, CallObjects objects) {
+    ScalarType scalar = ScalarType.of(value);
+    if (value instanceof AbstractValue.Null) {
+      return Optional.of("null");
+    } else if (scalar != ScalarType.UNSTATED) {
+      return Optional.of(scalar.isNumeric() ? "Number" : "String");
+    }
+    return objects.typeOf(value).map(CatalogueCalls::lastName);
+  }
+
+  /** Of the constant of a library, only the name is known. */
+  private static Optional<String> spelling(Value value) {
+    return value instanceof Value.External constant && Value.isUnseenConstant(value)
+        ? Optional.of(lastName(constant.name()))
+        : value.text();
+  }
+
+  private static String lastName(String dotted) {
+    return dotted.substring(dotted.lastIndexOf('.') + 1);
   }
 
   /** MongoDB has an overload of each method that takes a session first, and does the same. */

@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.Value;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 
@@ -64,12 +65,26 @@ record ContentSteps(CallObjects objects, Draft draft) {
           draft.mark(Draft.Mark.UPSERT);
         }
       }
+      case UNSURE -> draft.markUnseen();
+      case BINDS -> first.ifPresent(place -> binds(place, step));
       case ACCUMULATES -> draft.accumulates(step.text());
       case PARTS ->
           first.map(List::of).orElse(objects.invocation().arguments()).forEach(this::parts);
       case NAMED -> first.ifPresent(draft::name);
       default -> throw new IllegalStateException("No step of a content: " + step.kind());
     }
+  }
+
+  /** Jdbi and R2DBC count parameters from 0, and a draft counts from 1 as JDBC does. */
+  private void binds(AbstractValue place, RowStep step) {
+    AbstractValue counted =
+        place
+            .text()
+            .filter(text -> !text.isEmpty() && text.chars().allMatch(Character::isDigit))
+            .map(
+                index -> CallObjects.constant(new BigInteger(index).add(BigInteger.ONE).toString()))
+            .orElse(place);
+    objects.argument(step, 1).ifPresent(value -> draft.parameter(counted, value));
   }
 
   private void uses(FieldUses.Use use, Optional<AbstractValue> value) {

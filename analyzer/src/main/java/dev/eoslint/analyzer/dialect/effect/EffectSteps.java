@@ -17,6 +17,7 @@ import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.Effect.Basis;
 import dev.eoslint.analyzer.model.EffectKind;
+import java.util.List;
 import java.util.Optional;
 
 /** The steps of a call that say what a second execution does and what its answer tells. */
@@ -97,6 +98,7 @@ record EffectSteps(
     String[] words = step.text().split(" ", 2);
     boolean found =
         invocation.arguments().stream()
+            .flatMap(given -> objects.elementsOf(given).orElse(List.of(given)).stream())
             .anyMatch(argument -> argument.text().filter(words[0]::equals).isPresent());
     return found && words.length > 1 && !writes.isScratchFile(objects.arguments(step))
         ? writes.adds(words[1])

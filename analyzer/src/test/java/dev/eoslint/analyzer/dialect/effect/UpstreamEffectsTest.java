@@ -29,6 +29,12 @@ final class UpstreamEffectsTest {
       io.awspring.cloud.sns.core.SnsTemplate sns;
       io.awspring.cloud.s3.S3Template s3;
       io.awspring.cloud.dynamodb.DynamoDbTemplate items;
+      io.lettuce.core.api.sync.RedisCommands<String, String> lettuce;
+      io.micronaut.http.client.BlockingHttpClient micronaut;
+      org.jobrunr.scheduling.JobScheduler jobs; org.jdbi.v3.core.Handle jdbi;
+      com.google.firebase.messaging.FirebaseMessaging push;
+      ChannelSftp sftp; JdbcTemplate jdbc; JdbcClient sql;
+      static final String UPSERT = "insert into box (id, tag) values (?, ?) on conflict (id) do nothing";
       Shelves shelves; Object table; String address;
       String fresh() { return UUID.randomUUID().toString(); }
       Query box() { return Query.query(Criteria.where("_id").is(1).and("stock").gte(1)); }
@@ -39,6 +45,10 @@ final class UpstreamEffectsTest {
           + " import org.springframework.data.mongodb.core.query.Criteria;"
           + " import org.springframework.data.mongodb.core.query.Update;"
           + " import org.springframework.data.elasticsearch.core.query.IndexQueryBuilder;"
+          + " import com.jcraft.jsch.ChannelSftp;"
+          + " import io.lettuce.core.ZAddArgs;"
+          + " import java.nio.file.*;"
+          + " import java.util.concurrent.TimeUnit;"
           + " import org.springframework.util.LinkedMultiValueMap;"
           + " import software.amazon.awssdk.services.dynamodb.model.AttributeValue;";
 
@@ -73,6 +83,14 @@ final class UpstreamEffectsTest {
         .with("Shelf", SHELF)
         .with("Shelves", SHELVES)
         .effects(MEMBERS, body);
+  }
+
+  private void assertRepetitions(String expected, String body) throws IOException {
+    List<Effect> effects =
+        effects("String id = record.key(); long now = System.currentTimeMillis();" + body);
+    assertThat(String.join(" ", effects.stream().map(UpstreamEffectsTest::describe).toList()))
+        .as(body)
+        .isEqualTo(expected);
   }
 
   private static String describe(Effect effect) {
@@ -136,6 +154,35 @@ final class UpstreamEffectsTest {
           """)
   void judgesARepetition(String expected, String body) throws IOException {
     assertThat(effects(body)).map(UpstreamEffectsTest::describe).containsExactly(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '~',
+      textBlock =
+          """
+          SAME_END_STATE ~ lettuce.zadd("a", ZAddArgs.Builder.nx(), now, id);
+          ADDS_ANOTHER_EFFECT ~ lettuce.zadd("a", ZAddArgs.Builder.nx(), 1, fresh());
+          SAME_END_STATE ~ lettuce.zadd("a", now, id);
+          ADDS_ANOTHER_EFFECT ~ redisson.getSetCache("a").tryAdd(1, TimeUnit.HOURS, fresh());
+          ADDS_ANOTHER_EFFECT ~ sftp.put(fresh(), ChannelSftp.OVERWRITE);
+          ADDS_ANOTHER_EFFECT ~ sftp.put(fresh(), null, ChannelSftp.OVERWRITE);
+          SAME_END_STATE ~ sftp.put(fresh(), id);
+          UNDECIDED ~ boolean append = id.isEmpty(); new java.io.FileWriter(id, append);
+          ADDS_ANOTHER_EFFECT ~ Files.newByteChannel(Path.of(id), Set.of(StandardOpenOption.APPEND));
+          SAME_END_STATE ~ jobs.scheduleRecurrently(now + " * * * *", () -> {});
+          ADDS_ANOTHER_EFFECT ~ jobs.scheduleRecurrently(fresh(), "0 * * * *", () -> {});
+          READS_ONLY ~ push.send(table, true);
+          ADDS_ANOTHER_EFFECT ~ push.send(table, false);
+          READS_ONLY ~ micronaut.retrieve("/boxes");
+          ADDS_ANOTHER_EFFECT ~ hazelcast.getMultiMap("a").put(id, fresh());
+          SAME_END_STATE ~ jdbi.createUpdate(UPSERT).bind(0, id).bind(1, fresh()).execute();
+          ADDS_ANOTHER_EFFECT ~ jdbi.createUpdate(UPSERT).bind(1, id).bind(0, fresh()).execute();
+          ADDS_ANOTHER_EFFECT ~ sql.sql(UPSERT).param(fresh()).param(id).update();
+          UNDECIDED ~ jdbc.batchUpdate("delete from box", "update shelf set n = n + 1");
+          """)
+  void eachOverloadHasItsOwnKey(String expected, String body) throws IOException {
+    assertRepetitions(expected, body);
   }
 
   @ParameterizedTest

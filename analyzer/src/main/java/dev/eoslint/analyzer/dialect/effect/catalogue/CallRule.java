@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.dialect.effect.catalogue;
 
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * What the methods with some names say or do.
@@ -15,10 +16,13 @@ public record CallRule(Set<String> methods, List<RowStep> steps) {
   static final String ANY_OTHER = "*";
 
   /** Returns whether a call with {@code count} arguments has all that the steps need. */
-  boolean accepts(int count) {
+  boolean accepts(int count, Predicate<RowStep> holds) {
     return steps.stream()
-        .flatMap(step -> step.operands().stream())
-        .allMatch(operand -> operand.optional() || operand.index() < count);
+            .flatMap(step -> step.operands().stream())
+            .allMatch(operand -> operand.optional() || operand.index() < count)
+        && steps.stream()
+            .filter(step -> step.kind().subject() == RowStep.Subject.CHOICE)
+            .allMatch(holds);
   }
 
   /** Returns whether the row only says that the methods change nothing outside the process. */

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.effect.catalogue;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
@@ -12,6 +13,16 @@ import java.util.Locale;
  */
 public record RowStep(Kind kind, List<Operand> operands, String text) {
 
+  /** Returns whether {@code name} is a word of the text, where a leading star is any beginning. */
+  public boolean lists(String name) {
+    return Arrays.stream(text.split(" "))
+        .anyMatch(
+            word ->
+                (word.length() > 1 && word.startsWith("*"))
+                    ? name.endsWith(word.substring(1))
+                    : name.equals(word));
+  }
+
   /**
    * An argument of the call.
    *
@@ -22,6 +33,8 @@ public record RowStep(Kind kind, List<Operand> operands, String text) {
 
   /** What a step is about. */
   public enum Subject {
+    /** Which calls the row is for. */
+    CHOICE,
     /** The value that the call returns. */
     RESULT,
     /** A request to another system, and that it happens. */
@@ -36,6 +49,9 @@ public record RowStep(Kind kind, List<Operand> operands, String text) {
 
   /** What a step is; the README of the library tables explains each of them. */
   public enum Kind {
+    IF_GIVEN(Subject.CHOICE),
+    IF_TYPE(Subject.CHOICE),
+    IF_VALUE(Subject.CHOICE),
     NEW(Subject.RESULT),
     COPY(Subject.RESULT),
     SELF(Subject.RESULT),
@@ -91,6 +107,8 @@ public record RowStep(Kind kind, List<Operand> operands, String text) {
     KEY_EXPIRES(Subject.CONTENT),
     KEY_LASTS_IF(Subject.CONTENT),
     UPSERTS(Subject.CONTENT),
+    UNSURE(Subject.CONTENT),
+    BINDS(Subject.CONTENT),
     ACCUMULATES(Subject.CONTENT),
     PARTS(Subject.CONTENT),
     NAMED(Subject.CONTENT),

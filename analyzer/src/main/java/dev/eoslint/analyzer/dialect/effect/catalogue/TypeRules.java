@@ -38,18 +38,23 @@ public final class TypeRules {
   }
 
   /**
-   * Returns the rule for a call.
+   * Returns the rule for a call of whose arguments only the number is known.
    *
    * @param method the name of the method, {@code <init>} for constructors
    * @param count how many arguments it has
    */
   public Optional<CallRule> rule(String method, int count) {
+    return rule(method, count, choice -> choice.kind() == RowStep.Kind.IF_GIVEN);
+  }
+
+  /** Returns the rule for a call, where {@code holds} tests what a row asks of the arguments. */
+  public Optional<CallRule> rule(String method, int count, Predicate<RowStep> holds) {
     Optional<CallRule> named =
-        first(rule -> rule.methods().contains(method) && rule.accepts(count));
+        first(rule -> rule.methods().contains(method) && rule.accepts(count, holds));
     if (named.isPresent() || method.equals(CONSTRUCTOR)) {
       return named;
     }
-    return first(rule -> rule.coversByPrefix(method) && rule.accepts(count))
+    return first(rule -> rule.coversByPrefix(method) && rule.accepts(count, holds))
         .or(() -> first(rule -> rule.methods().contains(CallRule.ANY_OTHER)));
   }
 
