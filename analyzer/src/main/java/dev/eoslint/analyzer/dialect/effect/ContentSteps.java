@@ -67,6 +67,7 @@ record ContentSteps(CallObjects objects, Draft draft) {
       }
       case UNSURE -> draft.markUnseen();
       case BINDS -> first.ifPresent(place -> binds(place, step));
+      case ONLY_NEW -> new StoreWrites(objects.invocation(), draft).onlyNew(step.text());
       case ACCUMULATES -> draft.accumulates(step.text());
       case PARTS ->
           first.map(List::of).orElse(objects.invocation().arguments()).forEach(this::parts);

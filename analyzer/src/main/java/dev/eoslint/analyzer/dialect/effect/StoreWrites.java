@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.effect;
 
+import dev.eoslint.analyzer.dialect.effect.call.CallObjects;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
 import dev.eoslint.analyzer.dialect.effect.guard.DuplicateKeys;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
@@ -21,6 +22,13 @@ import java.util.stream.Stream;
 
 /** Describes the writes to stores without SQL, from what the steps of a row have said. */
 record StoreWrites(Invocation call, Draft draft) {
+  private static final String REJECTIONS = "exceptions for an existing key";
+
+  /** Notes that the write fails on an existing key, with an exception of one of these names. */
+  void onlyNew(String exceptions) {
+    draft.attributes().put(REJECTIONS, CallObjects.constant(exceptions));
+  }
+
   /** Describes a call that adds another effect, unless a key is in the part that is not seen. */
   WriteDescription adds(String harm) {
     if (draft.has(Draft.Mark.KEY_EXPIRES)
@@ -109,10 +117,25 @@ record StoreWrites(Invocation call, Draft draft) {
 
   /** A condition that nothing is there yet holds again under a new key, so it is no guard. */
   private WriteDescription under(WriteOperation operation, ValueOrigins key) {
-    return WriteDescription.of(operation)
+    Optional<String> rejections =
+        Optional.ofNullable(draft.attributes().get(REJECTIONS)).flatMap(AbstractValue::text);
+    if (!key.changesOnRetry() && rejections.filter(this::mayBeHandled).isPresent()) {
+      return WriteDescription.unknown(Basis.CODE);
+    }
+    return WriteDescription.of(rejections.isPresent() ? WriteOperation.INSERT : operation)
         .under(WriteDescription.Key.named(key))
         .carrying(draft.keys(call))
         .guardedBy(DuplicateKeys.evidence(call));
+  }
+
+  /** An asynchronous client hands its failure to a future or a listener, which is not followed. */
+  private boolean mayBeHandled(String exceptions) {
+    return !DuplicateKeys.areCaught(call)
+        && (call.typeName().endsWith("AsyncClient")
+            || call.method().endsWith("Async")
+            || call.frame().handled().stream()
+                .map(name -> name.substring(name.lastIndexOf('.') + 1))
+                .anyMatch(List.of(exceptions.split(" "))::contains));
   }
 
   /**

@@ -98,7 +98,7 @@ class CreatingRowsTest {
   @ValueSource(
       strings = {
         "Files.writeString(temporary, record.value());",
-        "Files.move(temporary, Path.of(record.key()));",
+        "Files.move(temporary, Path.of(record.key()), StandardCopyOption.REPLACE_EXISTING);",
         "new FileWriter(temporary.toFile());",
         "new FileWriter(temporary.toString());"
       })

@@ -35,6 +35,10 @@ final class UpstreamEffectsTest {
       com.google.firebase.messaging.FirebaseMessaging push;
       ChannelSftp sftp; JdbcTemplate jdbc; JdbcClient sql;
       static final String UPSERT = "insert into box (id, tag) values (?, ?) on conflict (id) do nothing";
+      co.elastic.clients.elasticsearch.ElasticsearchClient elastic;
+      com.azure.storage.blob.BlobContainerClient blobs; Storage storage;
+      software.amazon.awssdk.services.s3.S3Client bucket;
+      software.amazon.awssdk.services.s3.S3AsyncClient asyncBucket;
       Shelves shelves; Object table; String address;
       String fresh() { return UUID.randomUUID().toString(); }
       Query box() { return Query.query(Criteria.where("_id").is(1).and("stock").gte(1)); }
@@ -49,6 +53,8 @@ final class UpstreamEffectsTest {
           + " import io.lettuce.core.ZAddArgs;"
           + " import java.nio.file.*;"
           + " import java.util.concurrent.TimeUnit;"
+          + " import co.elastic.clients.elasticsearch._types.OpType;"
+          + " import com.google.cloud.storage.*;"
           + " import org.springframework.util.LinkedMultiValueMap;"
           + " import software.amazon.awssdk.services.dynamodb.model.AttributeValue;";
 
@@ -182,6 +188,32 @@ final class UpstreamEffectsTest {
           UNDECIDED ~ jdbc.batchUpdate("delete from box", "update shelf set n = n + 1");
           """)
   void eachOverloadHasItsOwnKey(String expected, String body) throws IOException {
+    assertRepetitions(expected, body);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '~',
+      textBlock =
+          """
+          ADDS_OR_FAILS ~ bucket.putObject(r -> r.key(id).ifNoneMatch("*"), table);
+          ADDS_ANOTHER_EFFECT ~ bucket.putObject(r -> r.key(fresh()).ifNoneMatch("*"), table);
+          UNDECIDED ~ try { bucket.putObject(r -> r.key(id).ifNoneMatch("*"), table); } catch (S3Exception e) {}
+          UNDECIDED ~ asyncBucket.putObject(r -> r.key(id).ifNoneMatch("*"), table);
+          ADDS_OR_FAILS ~ blobs.getBlobClient(id).upload(table, 10);
+          ADDS_OR_FAILS ~ blobs.getBlobClient(id).upload(table, 10, false);
+          SAME_END_STATE ~ blobs.getBlobClient(id).upload(table, 10, true);
+          UNDECIDED ~ blobs.getBlobClient(id).upload(table, id.isEmpty());
+          ADDS_OR_FAILS ~ storage.create(BlobInfo.newBuilder("a", id).build(), table, Storage.BlobTargetOption.doesNotExist());
+          ADDS_OR_FAILS ~ elastic.index(r -> r.id(id).opType(OpType.Create));
+          SAME_END_STATE ~ elastic.index(r -> r.id(id).opType(OpType.Index));
+          ADDS_OR_FAILS ~ dynamo.putItem(r -> r.item(Map.of("id", AttributeValue.fromS(id))).conditionExpression("attribute_not_exists(id)"));
+          SAME_END_STATE ~ dynamo.putItem(r -> r.item(Map.of("id", AttributeValue.fromS(id))).conditionExpression("attribute_not_exists(paid)"));
+          UNDECIDED ~ Files.move(Files.createTempFile(null, null), Path.of(id));
+          UNDECIDED ~ Files.createFile(Path.of(id));
+          UNDECIDED ~ Files.writeString(Path.of(id), id, StandardOpenOption.CREATE_NEW);
+          """)
+  void aCreationIsNoOverwrite(String expected, String body) throws IOException {
     assertRepetitions(expected, body);
   }
 

@@ -109,6 +109,7 @@ public record RowStep(Kind kind, List<Operand> operands, String text) {
     UPSERTS(Subject.CONTENT),
     UNSURE(Subject.CONTENT),
     BINDS(Subject.CONTENT),
+    ONLY_NEW(Subject.CONTENT),
     ACCUMULATES(Subject.CONTENT),
     PARTS(Subject.CONTENT),
     NAMED(Subject.CONTENT),
