@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.dialect.effect.call.FieldUses;
 import dev.eoslint.analyzer.dialect.effect.catalogue.RowStep;
 import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.Value;
 import java.math.BigInteger;
@@ -68,6 +69,7 @@ record ContentSteps(CallObjects objects, Draft draft) {
       case UNSURE -> draft.markUnseen();
       case BINDS -> first.ifPresent(place -> binds(place, step));
       case ONLY_NEW -> new StoreWrites(objects.invocation(), draft).onlyNew(step.text());
+      case KEYS_IN -> first.ifPresent(this::keysIn);
       case ACCUMULATES -> draft.accumulates(step.text());
       case PARTS ->
           first.map(List::of).orElse(objects.invocation().arguments()).forEach(this::parts);
@@ -86,6 +88,26 @@ record ContentSteps(CallObjects objects, Draft draft) {
                 index -> CallObjects.constant(new BigInteger(index).add(BigInteger.ONE).toString()))
             .orElse(place);
     objects.argument(step, 1).ifPresent(value -> draft.parameter(counted, value));
+  }
+
+  /** A map only remembers constant keys, so any other one may be random. */
+  private void keysIn(AbstractValue container) {
+    State state = objects.invocation().state();
+    Optional<List<AbstractValue>> elements = objects.elementsOf(container);
+    if (elements.isPresent()) {
+      elements.get().stream()
+          .filter(element -> ValueOrigins.of(element, state).changesOnRetry())
+          .findFirst()
+          .ifPresent(draft::identity);
+      return;
+    }
+    ValueOrigins whole = ValueOrigins.of(container, state);
+    if (objects
+        .mapOf(container)
+        .map(map -> !map.complete())
+        .orElseGet(() -> whole.isUntraced() || whole.changesOnRetry())) {
+      draft.markUnseen();
+    }
   }
 
   private void uses(FieldUses.Use use, Optional<AbstractValue> value) {

@@ -39,6 +39,9 @@ record EffectSteps(
               step.operands().isEmpty() ? invocation.arguments() : objects.arguments(step));
       case READS -> store.happens(WriteDescription.read());
       case REPEATS -> store.happens(WriteDescription.set());
+      case OVERWRITES ->
+          store.happens(
+              WriteDescription.set().rewriting(store.writtenBack(objects.arguments(step))));
       case PUTS ->
           store.happens(
               writes

@@ -39,6 +39,8 @@ final class UpstreamEffectsTest {
       com.azure.storage.blob.BlobContainerClient blobs; Storage storage;
       software.amazon.awssdk.services.s3.S3Client bucket;
       software.amazon.awssdk.services.s3.S3AsyncClient asyncBucket;
+      redis.clients.jedis.Jedis jedis; com.hazelcast.map.IMap<String, Long> sums;
+      software.amazon.awssdk.enhanced.dynamodb.DynamoDbTable<Shelf> mapped;
       Shelves shelves; Object table; String address;
       String fresh() { return UUID.randomUUID().toString(); }
       Query box() { return Query.query(Criteria.where("_id").is(1).and("stock").gte(1)); }
@@ -55,6 +57,7 @@ final class UpstreamEffectsTest {
           + " import java.util.concurrent.TimeUnit;"
           + " import co.elastic.clients.elasticsearch._types.OpType;"
           + " import com.google.cloud.storage.*;"
+          + " import software.amazon.awssdk.enhanced.dynamodb.model.PutItemEnhancedRequest;"
           + " import org.springframework.util.LinkedMultiValueMap;"
           + " import software.amazon.awssdk.services.dynamodb.model.AttributeValue;";
 
@@ -214,6 +217,43 @@ final class UpstreamEffectsTest {
           UNDECIDED ~ Files.writeString(Path.of(id), id, StandardOpenOption.CREATE_NEW);
           """)
   void aCreationIsNoOverwrite(String expected, String body) throws IOException {
+    assertRepetitions(expected, body);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '~',
+      textBlock =
+          """
+          UNDECIDED ~ sums.putAll(Map.of(fresh(), record.offset()));
+          UNDECIDED ~ redis.opsForValue().multiSet(Map.of("a" + fresh(), id));
+          UNDECIDED ~ redis.opsForHash().putAll(id, Map.of(fresh(), id));
+          SAME_END_STATE ~ redis.opsForHash().putAll(id, Map.of("tag", fresh()));
+          ADDS_ANOTHER_EFFECT ~ redis.opsForHash().putAll(fresh(), Map.of("tag", id));
+          SAME_END_STATE ~ jedis.hset(id, Map.of("tag", fresh()));
+          ADDS_ANOTHER_EFFECT ~ jedis.mset(id, "a", fresh(), "b");
+          SAME_END_STATE ~ jedis.mset(id, fresh(), "a", fresh());
+          ADDS_ANOTHER_EFFECT ~ jedis.sadd("a", id, fresh());
+          ADDS_ANOTHER_EFFECT ~ redisson.getSet("a").addAll(List.of(fresh()));
+          SAME_END_STATE ~ redisson.getSet("a").addAll(List.of(id));
+          UNDECIDED ~ redis.opsForZSet().add(id, Set.of(new DefaultTypedTuple<>(fresh(), 1.0)));
+          ADDS_ANOTHER_EFFECT ~ mapped.putItem(PutItemEnhancedRequest.builder(Shelf.class).item(new Shelf(id + fresh())).build());
+          SAME_END_STATE ~ mapped.putItem(PutItemEnhancedRequest.builder(Shelf.class).item(new Shelf(id)).build());
+          """)
+  void keysInsideAnArgumentCount(String expected, String body) throws IOException {
+    assertRepetitions(expected, body);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '~',
+      textBlock =
+          """
+          READS_ONLY ADDS_ANOTHER_EFFECT ~ long old = sums.get(id); sums.replace(id, old + 1);
+          READS_ONLY SAME_END_STATE ~ long old = sums.get(id); sums.replace(id, old, 1L);
+          SAME_END_STATE ~ sums.replace(fresh(), 1L);
+          """)
+  void aReplacementAddsOnlyIfItCountsOn(String expected, String body) throws IOException {
     assertRepetitions(expected, body);
   }
 
