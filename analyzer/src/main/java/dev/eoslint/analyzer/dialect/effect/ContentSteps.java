@@ -55,7 +55,7 @@ record ContentSteps(CallObjects objects, Draft draft) {
                     new FieldUses(draft).select(Optional.empty());
                     uses(FieldUses.Use.COMPARED, first);
                   });
-      case KEY_EXPIRES -> draft.mark(Draft.Mark.KEY_EXPIRES);
+      case KEY_EXPIRES, MAY_DEDUPLICATE -> draft.mark(Draft.Mark.KEY_EXPIRES);
       case KEY_LASTS_IF ->
           first
               .flatMap(AbstractValue::text)

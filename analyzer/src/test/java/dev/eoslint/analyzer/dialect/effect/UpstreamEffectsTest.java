@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,6 +42,9 @@ final class UpstreamEffectsTest {
       software.amazon.awssdk.services.s3.S3AsyncClient asyncBucket;
       redis.clients.jedis.Jedis jedis; com.hazelcast.map.IMap<String, Long> sums;
       software.amazon.awssdk.enhanced.dynamodb.DynamoDbTable<Shelf> mapped;
+      org.apache.pulsar.client.api.Producer<String> pulsar; ServiceBusSenderClient bus;
+      com.stripe.model.Subscription subscription; com.stripe.model.PaymentIntent intent;
+      com.braintreegateway.TransactionGateway braintree;
       Shelves shelves; Object table; String address;
       String fresh() { return UUID.randomUUID().toString(); }
       Query box() { return Query.query(Criteria.where("_id").is(1).and("stock").gte(1)); }
@@ -58,6 +62,10 @@ final class UpstreamEffectsTest {
           + " import co.elastic.clients.elasticsearch._types.OpType;"
           + " import com.google.cloud.storage.*;"
           + " import software.amazon.awssdk.enhanced.dynamodb.model.PutItemEnhancedRequest;"
+          + " import com.azure.messaging.servicebus.*;"
+          + " import com.stripe.net.RequestOptions;"
+          + " import redis.clients.jedis.StreamEntryID;"
+          + " import redis.clients.jedis.params.XAddParams;"
           + " import org.springframework.util.LinkedMultiValueMap;"
           + " import software.amazon.awssdk.services.dynamodb.model.AttributeValue;";
 
@@ -255,6 +263,38 @@ final class UpstreamEffectsTest {
           """)
   void aReplacementAddsOnlyIfItCountsOn(String expected, String body) throws IOException {
     assertRepetitions(expected, body);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '~',
+      textBlock =
+          """
+          UNDECIDED ~ pulsar.newMessage().sequenceId(record.offset()).send();
+          ADDS_ANOTHER_EFFECT ~ pulsar.newMessage().sequenceId(now).send();
+          UNDECIDED ~ bus.sendMessage(new ServiceBusMessage(id).setMessageId(id));
+          ADDS_ANOTHER_EFFECT ~ bus.sendMessage(new ServiceBusMessage(id).setMessageId(fresh()));
+          UNDECIDED ~ sns.convertAndSend("a.fifo", id, Map.of("message-deduplication-id", fresh()));
+          UNDECIDED ~ jedis.xadd("a", new StreamEntryID(record.offset(), 0), Map.of());
+          ADDS_ANOTHER_EFFECT ~ jedis.xadd("a", StreamEntryID.NEW_ENTRY, Map.of());
+          UNDECIDED ~ jedis.xadd("a", XAddParams.xAddParams().id(record.offset()), Map.of());
+          ADDS_ANOTHER_EFFECT ~ jedis.xadd("a", XAddParams.xAddParams().id("*").maxLen(9), Map.of());
+          UNDECIDED ~ subscription.update(Map.of("items", table));
+          SAME_END_STATE ~ intent.update(Map.of("description", id));
+          UNDECIDED ~ braintree.sale(new com.braintreegateway.TransactionRequest().apiRequestKey(id));
+          ADDS_ANOTHER_EFFECT ~ braintree.sale(new com.braintreegateway.TransactionRequest().orderId(id));
+          """)
+  void onlyAReceiverThatAlwaysDeduplicatesDecides(String expected, String body) throws IOException {
+    assertRepetitions(expected, body);
+  }
+
+  @Test
+  void aKeySettlesAPaymentCallOfUnknownEffect() throws IOException {
+    assertThat(
+            effects(
+                "intent.capture(RequestOptions.builder().setIdempotencyKey(record.key()).build());"))
+        .map(Effect::basis)
+        .containsExactly(Effect.Basis.CODE);
   }
 
   @ParameterizedTest

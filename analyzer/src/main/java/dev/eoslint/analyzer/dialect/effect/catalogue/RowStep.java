@@ -104,6 +104,7 @@ public record RowStep(Kind kind, List<Operand> operands, String text) {
     ENTRY(Subject.CONTENT),
     OPERATORS(Subject.CONTENT),
     TESTS(Subject.CONTENT),
+    MAY_DEDUPLICATE(Subject.CONTENT),
     KEY_EXPIRES(Subject.CONTENT),
     KEY_LASTS_IF(Subject.CONTENT),
     UPSERTS(Subject.CONTENT),
