@@ -45,6 +45,7 @@ final class UpstreamEffectsTest {
       org.apache.pulsar.client.api.Producer<String> pulsar; ServiceBusSenderClient bus;
       com.stripe.model.Subscription subscription; com.stripe.model.PaymentIntent intent;
       com.braintreegateway.TransactionGateway braintree;
+      io.temporal.client.WorkflowClient flows; io.vertx.ext.web.client.WebClient vertx;
       Shelves shelves; Object table; String address;
       String fresh() { return UUID.randomUUID().toString(); }
       Query box() { return Query.query(Criteria.where("_id").is(1).and("stock").gte(1)); }
@@ -295,6 +296,22 @@ final class UpstreamEffectsTest {
                 "intent.capture(RequestOptions.builder().setIdempotencyKey(record.key()).build());"))
         .map(Effect::basis)
         .containsExactly(Effect.Basis.CODE);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '~',
+      textBlock =
+          """
+          UNDECIDED ~ flows.newUntypedWorkflowStub(id).signal("paid", 1);
+          UNDECIDED ~ dynamo.updateItem(r -> r.key(Map.of("id", AttributeValue.fromS(id))).attributeUpdates(table));
+          UNDECIDED ~ Update flip = new Update(); flip.bitwise("n").xor(1); mongo.updateFirst(box(), flip, "a");
+          ADDS_ANOTHER_EFFECT ~ vertx.postAbs("http://a/b").sendMultipartForm(table);
+          UNDECIDED ~ vertx.postAbs("http://a/b").putHeaders(io.vertx.core.MultiMap.caseInsensitiveMultiMap().add("Idempotency-Key", id)).send();
+          ADDS_ANOTHER_EFFECT ~ jdbi.prepareBatch("update box set n = n + 1").executePreparedBatch();
+          """)
+  void aBuilderDoesNotHideAWrite(String expected, String body) throws IOException {
+    assertRepetitions(expected, body);
   }
 
   @ParameterizedTest
