@@ -263,7 +263,7 @@ final class Evaluator {
     } else if (!op.operator().equals("&&") && !op.operator().equals("||")) {
       Val right = evaluate(op.right(), at);
       if (comparesContents(left, right) || comparesContents(right, left)) {
-        return Data.of(op.operator(), left, right);
+        return Operators.symbolic(op.operator(), left, right);
       } else if (asksIfFull(op, left, right)) {
         right = Data.named("capacity");
       }

@@ -43,7 +43,15 @@ final class Operators {
       // One past an offset that is not stored is still the start of the partition.
       return left;
     }
+    return symbolic(operator, left, right);
+  }
+
+  /** Returns the result of an operator whose value is not computed. */
+  static Data symbolic(String operator, Val left, Val right) {
     Data result = Data.of(operator, left, right);
+    if (result.is(Data.AFFIXED) && right instanceof Num) {
+      return result.with(Data.NUMBERED);
+    }
     return result.records() != 0 && (isText(left) || isText(right))
         ? result.with(Data.AFFIXED)
         : result;

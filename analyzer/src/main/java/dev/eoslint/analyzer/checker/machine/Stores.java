@@ -155,8 +155,12 @@ final class Stores {
    */
   private boolean isShared(Data key, Data operands) {
     return (key.fields() == Data.OFFSET && machine.scenario.input().end(1) > 0)
+        || key.fields() == Data.PARTITION
         || (key.records() != 0 && (operands.records() & ~key.records()) != 0)
-        || (key.records() != 0 && (operands.fields() & ~key.fields() & Data.ELEMENT) != 0);
+        || (key.records() != 0
+            && machine.thread.standsForMany
+            && !key.is(Data.NUMBERED)
+            && (operands.fields() & ~key.fields() & Data.ELEMENT) != 0);
   }
 
   private UnaryOperator<Durable> rowOf(

@@ -68,7 +68,11 @@ public record Data(int records, long fields, int traits, long symbol) implements
   /** It is one of two values, of which either may be {@code null}. */
   public static final int PERHAPS = 1 << 14;
 
-  private static final int INHERITED = AFFIXED | OPAQUE | LOAD | SIGNAL | CHANGED | BULK | RANDOM;
+  /** A number is joined to data of a record in it, as the index of an element to an id. */
+  public static final int NUMBERED = 1 << 15;
+
+  private static final int INHERITED =
+      NUMBERED | AFFIXED | OPAQUE | LOAD | SIGNAL | CHANGED | BULK | RANDOM;
   private static final int DEEPEST = 4;
 
   /** Returns a value that depends on nothing in the program. */
