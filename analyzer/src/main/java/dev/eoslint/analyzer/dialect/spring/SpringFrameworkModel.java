@@ -61,6 +61,11 @@ record SpringFrameworkModel(SpringBeans definitions, BeanFactory beans, BoundSet
   }
 
   @Override
+  public boolean areAlternatives(TypeSymbol one, TypeSymbol other) {
+    return definitions.activation().areAlternatives(one, other);
+  }
+
+  @Override
   public boolean fills(TypeSymbol type) {
     return settings.contains(type);
   }

@@ -234,7 +234,15 @@ record Dispatch(Interpreter interpreter) {
     }
     JavaType declared = receiver.type().orElseThrow();
     List<TypeSymbol> fitting =
-        running.stream().filter(each -> TypeArguments.fit(each, declared)).toList();
+        running.stream()
+            .filter(each -> TypeArguments.fit(each, declared))
+            .filter(
+                each ->
+                    at.frame().entered().stream()
+                        .noneMatch(
+                            caller ->
+                                interpreter.framework().areAlternatives(each, caller.owner())))
+            .toList();
     return fitting.isEmpty() ? running : fitting;
   }
 

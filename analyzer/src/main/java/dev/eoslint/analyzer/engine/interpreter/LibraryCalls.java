@@ -31,6 +31,7 @@ import dev.eoslint.analyzer.model.UnseenInput;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TaskHooks;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -209,6 +210,23 @@ record LibraryCalls(Interpreter interpreter) {
     at.exits().throwsFrom(thrownBy(call, Thrown.by(failure)), failed);
   }
 
+  /**
+   * An injected or looked-up bean is only constructed when it is called, which an executor does out
+   * of sight.
+   */
+  private AbstractValue beanIfTask(AbstractValue argument, ExecutionContext at) {
+    return argument
+        .typeIfOpaque()
+        .filter(any -> at.frame().isWatched())
+        .flatMap(JavaType::symbol)
+        .filter(
+            type ->
+                !Collections.disjoint(type.superTypeNames(), TASKS)
+                    && interpreter.framework().manages(type))
+        .map(type -> interpreter.symbolicInputs().singleton(type, at.state()))
+        .orElse(argument);
+  }
+
   /** A call into the unknown may run closures later and change the maps that it is given. */
   AbstractValue unknownResult(
       Optional<JavaType> type,
@@ -219,6 +237,7 @@ record LibraryCalls(Interpreter interpreter) {
         new EvaluatedCall(
             written.name(),
             written.arguments().stream()
+                .map(each -> beanIfTask(each, at))
                 .map(
                     each ->
                         isTask(each, at.state()) ? each : LibraryParts.orWhole(each, at.state()))

@@ -27,11 +27,24 @@ record Names(Interpreter interpreter) {
     AbstractValue value =
         fieldAround(name.identifier(), at)
             .or(() -> staticallyImported(name, at))
+            .or(() -> inheritedConstant(name, at))
             .orElseGet(AbstractValue::opaque);
     interpreter
         .recorder()
         .read(name.site(), name.identifier(), null, value, at.state(), at.frame());
     return value;
+  }
+
+  /** A callback often names a constant of the library's interface that it implements. */
+  private Optional<AbstractValue> inheritedConstant(Expression.Name name, ExecutionContext at) {
+    return at.frame().type().superTypes().stream()
+        .flatMap(
+            parent ->
+                interpreter
+                    .semantics()
+                    .constant(parent.name(), name.identifier(), name.site())
+                    .stream())
+        .findFirst();
   }
 
   AbstractValue select(Expression.Select select, ExecutionContext at) {

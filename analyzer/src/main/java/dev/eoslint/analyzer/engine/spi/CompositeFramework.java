@@ -74,6 +74,11 @@ public record CompositeFramework(List<FrameworkModel> parts) implements Framewor
   }
 
   @Override
+  public boolean areAlternatives(TypeSymbol one, TypeSymbol other) {
+    return parts.stream().anyMatch(part -> part.areAlternatives(one, other));
+  }
+
+  @Override
   public void afterCall(Invocation call) {
     parts.forEach(part -> part.afterCall(call));
   }

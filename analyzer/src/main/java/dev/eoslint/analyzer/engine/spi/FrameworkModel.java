@@ -97,6 +97,11 @@ public interface FrameworkModel {
     return false;
   }
 
+  /** Returns whether no application has objects of both classes. */
+  default boolean areAlternatives(TypeSymbol one, TypeSymbol other) {
+    return false;
+  }
+
   /** Does what the framework does when a call of a library has returned. */
   default void afterCall(Invocation call) {}
 

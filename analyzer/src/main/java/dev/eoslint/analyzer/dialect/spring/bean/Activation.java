@@ -73,6 +73,22 @@ public final class Activation {
     return obstacleTo(type).isPresent();
   }
 
+  /**
+   * Returns whether two beans ask for different values of one property, so that only one of them
+   * exists.
+   */
+  public boolean areAlternatives(TypeSymbol one, TypeSymbol other) {
+    return BeanConditions.requiredBy(one).entrySet().stream()
+            .anyMatch(
+                required ->
+                    !BeanConditions.requiredBy(other)
+                        .getOrDefault(required.getKey(), required.getValue())
+                        .equalsIgnoreCase(required.getValue()))
+        && !(BeanConditions.matchesIfMissing(one) && BeanConditions.matchesIfMissing(other))
+        && !mayBeCreatedByCode(one)
+        && !mayBeCreatedByCode(other);
+  }
+
   /** Returns whether Spring never calls {@code method}. */
   boolean excludes(MethodSymbol method) {
     return (!method.declaration().isStatic() && excludes(method.owner()))

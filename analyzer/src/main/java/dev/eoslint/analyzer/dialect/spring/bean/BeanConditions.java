@@ -10,8 +10,10 @@ import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -102,9 +104,7 @@ record BeanConditions(ModuleContext module, boolean ofLibrary) {
   }
 
   private Match onProperty(Annotation annotation, TypeSymbol scope, String expectedByDefault) {
-    Optional<String> prefix =
-        text(annotation, "prefix", scope, "")
-            .map(text -> text.isEmpty() || text.endsWith(".") ? text : text + ".");
+    Optional<String> prefix = prefixOf(annotation, scope);
     Optional<String> expected = text(annotation, "havingValue", scope, expectedByDefault);
     Optional<Boolean> ifMissing =
         text(annotation, "matchIfMissing", scope, "false").map(Boolean::valueOf);
@@ -118,6 +118,35 @@ record BeanConditions(ModuleContext module, boolean ofLibrary) {
                 name.map(known -> onProperty(prefix.get() + known, expected.get(), ifMissing))
                     .orElse(Match.MAYBE))
         .reduce(Match.YES, Match::and);
+  }
+
+  private static Optional<String> prefixOf(Annotation condition, TypeSymbol scope) {
+    return text(condition, "prefix", scope, "")
+        .map(text -> text.isEmpty() || text.endsWith(".") ? text : text + ".");
+  }
+
+  /** Returns the values that the condition on a class asks of properties. */
+  static Map<String, String> requiredBy(TypeSymbol type) {
+    Map<String, String> required = new HashMap<>();
+    for (Annotation condition :
+        type.declaration().annotation("ConditionalOnProperty").stream().toList()) {
+      Optional<String> prefix = prefixOf(condition, type);
+      String value = text(condition, "havingValue", type, "").orElse("");
+      if (prefix.isPresent() && !value.isEmpty()) {
+        values(condition, type, "name", "value")
+            .flatMap(name -> name.text().stream())
+            .forEach(name -> required.put(prefix.get() + name, value));
+      }
+    }
+    return required;
+  }
+
+  static boolean matchesIfMissing(TypeSymbol type) {
+    return type.declaration()
+        .annotation("ConditionalOnProperty")
+        .flatMap(condition -> text(condition, "matchIfMissing", type, "false"))
+        .filter("false"::equals)
+        .isEmpty();
   }
 
   private Match onProperty(String name, String expected, Optional<Boolean> ifMissing) {
