@@ -19,11 +19,12 @@ import java.util.stream.Stream;
 
 /** What dialects know of single calls of one execution, beyond the steps of its trace. */
 public final class CallMeanings {
-  private final Map<Place, Supplier<Check>> checks = new HashMap<>();
+  private final Map<Place, Supplier<Optional<Check>>> checks = new HashMap<>();
   private final Map<Place, Supplier<Write>> writes = new HashMap<>();
   private final Map<Place, String> databases = new HashMap<>();
   private final Set<Place> undeclaredKeys = new LinkedHashSet<>();
   private final Set<Place> untracedKeys = new LinkedHashSet<>();
+  private final Set<Place> uncheckedInserts = new HashSet<>();
   private final Set<Place> unplaced = new HashSet<>();
   private final Set<Site> managed = new HashSet<>();
   private final Set<Place> lazy = new HashSet<>();
@@ -65,7 +66,7 @@ public final class CallMeanings {
   }
 
   /** Says what the result of a call tells, which is only known once all code has run. */
-  public void checks(Place place, Supplier<Check> check) {
+  public void checks(Place place, Supplier<Optional<Check>> check) {
     checks.putIfAbsent(place, check);
   }
 
@@ -82,6 +83,15 @@ public final class CallMeanings {
   /** Says that the key of {@code insert} has a value of unknown origin. */
   public void doubtsKey(Place insert) {
     untracedKeys.add(insert);
+  }
+
+  /** Says that the code around {@code insert} does not expect its row to exist. */
+  public void insertsUnchecked(Place insert) {
+    uncheckedInserts.add(insert);
+  }
+
+  public boolean isUncheckedInsert(Place place) {
+    return uncheckedInserts.contains(place);
   }
 
   public Stream<Place> insertsWithUntracedKey() {
@@ -102,7 +112,7 @@ public final class CallMeanings {
   }
 
   public Optional<Check> checkAt(Place place) {
-    return Optional.ofNullable(checks.get(place)).map(Supplier::get);
+    return Optional.ofNullable(checks.get(place)).flatMap(Supplier::get);
   }
 
   public Optional<Write> writeAt(Place place) {

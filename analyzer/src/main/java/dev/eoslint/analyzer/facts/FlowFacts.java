@@ -146,7 +146,13 @@ public final class FlowFacts {
                         shown.getValue().stream())
                     .distinct()
                     .toList())
-        .filter(evidence -> evidence.stream().anyMatch(IdempotencyEvidence::accepted))
+        .filter(
+            evidence ->
+                evidence.stream()
+                    .anyMatch(
+                        each ->
+                            each.accepted()
+                                || each.kind() == IdempotencyEvidence.Kind.BLOCKED_WORK))
         .map(evidence -> Actions.copy(effect, evidence, effect.path()))
         .orElse(effect);
   }

@@ -3,7 +3,6 @@ package dev.eoslint.analyzer.facts;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Site;
@@ -44,21 +43,7 @@ public record Nesting(Site outer, List<Site> calls, Frame frame) {
   }
 
   private static boolean catches(CallStack.Enclosing level) {
-    return level.statement() instanceof Statement.Try attempt
-        && attempt.body().site().contains(level.call())
-        && !attempt.handlers().stream().allMatch(handler -> alwaysThrows(handler.body()));
-  }
-
-  private static boolean alwaysThrows(Statement.Block handler) {
-    List<Statement> steps = handler.statements();
-    return !steps.isEmpty()
-        && steps.get(steps.size() - 1) instanceof Statement.Throw
-        && TreeWalk.find(Statement.class, handler)
-            .noneMatch(
-                step ->
-                    step instanceof Statement.Return
-                        || step instanceof Statement.Continue
-                        || step instanceof Statement.Break);
+    return level.recoveringHandlers().findAny().isPresent();
   }
 
   /** A library that is given the code as a function, such as a RetryTemplate, may run it again. */

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.model;
 
+import dev.eoslint.analyzer.model.IdempotencyEvidence.Kind;
 import java.util.List;
 import java.util.Optional;
 
@@ -51,6 +52,26 @@ public record Effect(
   public boolean isUnguarded() {
     return repetition == Repetition.ADDS_ANOTHER_EFFECT
         && evidence.stream().noneMatch(IdempotencyEvidence::accepted);
+  }
+
+  /**
+   * Returns whether a repetition violates a unique key, and nothing in view turns that into a
+   * success.
+   */
+  public boolean failsOnRetry() {
+    List<IdempotencyEvidence> guards =
+        evidence.stream().filter(each -> each.kind() != Kind.BLOCKED_WORK).toList();
+    boolean rejects =
+        repetition == Repetition.ADDS_OR_FAILS
+            ? guards.stream().allMatch(each -> each.kind() == Kind.REJECTING_INSERT)
+            : guards.stream().anyMatch(each -> each.kind() == Kind.UNIQUE_COLUMN);
+    return rejects
+        && guards.stream()
+            .allMatch(
+                each ->
+                    each.site().equals(site)
+                        && each.kind() != Kind.CAUGHT_VIOLATION
+                        && each.kind() != Kind.DECLARED);
   }
 
   /**

@@ -54,6 +54,12 @@ public record IdempotencyEvidence(
      */
     LATE_MARK,
     /** The settings say that the call is safe to repeat. */
-    DECLARED
+    DECLARED,
+    /** A unique key other than the id stops a second row. */
+    UNIQUE_COLUMN,
+    /**
+     * Never accepted: each retry fails on the effect, and so never completes the work at the site.
+     */
+    BLOCKED_WORK
   }
 }

@@ -22,6 +22,9 @@ enum EffectFixes {
       "operation",
       "Use an id that is unique per operation and the same in each retry, such as a business key or an id from the caller.");
 
+  static final String OF_REJECTED_INSERT =
+      "Look the row up by that key and insert it only if it is missing, or use an upsert. Keep any Kafka send outside that check. Skip the writes that commit together with the insert too, and make all others safe to repeat, since a retry now reaches them.";
+
   private static final String KEEP_SENDING =
       " Keep any Kafka send outside that check; if it reports an outcome, store that with the id and send it again.";
 
@@ -120,12 +123,12 @@ enum EffectFixes {
   }
 
   String ofPlainInsert() {
-    return "Key the row by a unique %s id and insert it with ON CONFLICT DO NOTHING or MERGE (in MySQL, ON DUPLICATE KEY UPDATE)."
-        .formatted(subject);
+    return "Key the row by a unique %s id and insert it with ON CONFLICT DO NOTHING or MERGE (in MySQL, ON DUPLICATE KEY UPDATE). If a row combines several %ss, keep their ids in a table of their own, in the same database transaction, and leave out the known ones."
+        .formatted(subject, subject);
   }
 
   String ofUnknownCall() {
-    return "Pass an 'idempotencyKey' that the receiver deduplicates on, another one for each call. "
+    return "Pass an 'idempotencyKey' that the receiver deduplicates on, another one for each call. If it takes none, store the id after the call and skip known ids, which makes duplicates rare. "
         + choiceOfId;
   }
 

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
     since = "0.1.0",
     severity = Severity.WARNING,
     infoIf =
-        "a database write is deduplicated only in another system, a unique key fails the retry, only a crash gets a retry past a duplicate check, or only a name suggests that a call can be repeated",
+        "a database write is deduplicated only in another system, a unique key fails a retry that has no other work to do, only a crash gets a retry past a duplicate check, or only a name suggests that a call can be repeated",
     confidence = Confidence.HIGH,
     showsFailure = true,
     evidence = {EvidenceClass.UNKNOWN_CALL, EvidenceClass.CONDITION},
@@ -84,7 +84,8 @@ public final class ExternalEffectInTransaction implements Rule {
             flow ->
                 flow.effects().stream()
                     .filter(
-                        each -> isStartedByListener(each.effect(), flow) || isSeenRepeated(each)))
+                        each ->
+                            isStartedByListener(each.effect(), flow) || isSeenToRun(each, flow)))
         .map(Flow.SideEffect::effect)
         .filter(
             effect ->
@@ -100,11 +101,17 @@ public final class ExternalEffectInTransaction implements Rule {
             .contains(effect.path().stream().map(CallStep::site).findFirst().orElse(effect.site()));
   }
 
-  private static boolean isSeenRepeated(Flow.SideEffect effect) {
+  /**
+   * The path of a task object starts at its own method, but a run that loses its work shows that
+   * the listener starts it.
+   */
+  private static boolean isSeenToRun(Flow.SideEffect effect, Flow flow) {
     return effect.grounds().weaknesses().stream()
         .anyMatch(
             weakness ->
-                weakness.harm() == Grounds.Harm.DUPLICATE && !weakness.counterexample().isEmpty());
+                (weakness.harm() == Grounds.Harm.DUPLICATE
+                        || flow.origin().kind() == Flow.Kind.LISTENER)
+                    && !weakness.counterexample().isEmpty());
   }
 
   private static Optional<Problem> problem(

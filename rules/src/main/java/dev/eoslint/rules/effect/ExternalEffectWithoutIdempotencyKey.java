@@ -6,7 +6,6 @@ import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.EvidenceClass;
-import dev.eoslint.analyzer.model.FailureDomain;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.FlowTrait;
 import dev.eoslint.analyzer.model.Framework;
@@ -93,7 +92,9 @@ public final class ExternalEffectWithoutIdempotencyKey implements Rule {
     return problems;
   }
 
-  /** Only a relational database can store an id in the same transaction as the write. */
+  /**
+   * The lookup may be no duplicate check at all, so the advice is that for an unprotected write.
+   */
   private static Problem withFixForItsStore(Problem flaw, KafkaApplication application) {
     return application.flows().stream()
         .flatMap(flow -> flow.effects().stream())
@@ -102,12 +103,7 @@ public final class ExternalEffectWithoutIdempotencyKey implements Rule {
         .findFirst()
         .map(
             effect ->
-                flaw.withFix(
-                    (effect.kind().domain() == FailureDomain.RELATIONAL_DATABASE
-                            ? flaw.fix()
-                            : EffectFixes.FOR_RECORD.of(effect))
-                        + " "
-                        + SettingsEntry.of(effect)))
+                flaw.withFix(EffectFixes.FOR_RECORD.of(effect) + " " + SettingsEntry.of(effect)))
         .orElse(flaw);
   }
 

@@ -29,7 +29,7 @@ public record TransactionalEffects(RepeatedEffects wording) {
             : effect.isUnguarded() ? wording.problem(effect, fixes) : unproven(effect, fixes);
     return problem
         .map(found -> weighed(found, effect).withFix(found.fix() + " " + SettingsEntry.of(effect)))
-        .or(() -> rejectedRetry(effect));
+        .or(() -> Optional.of(effect).filter(Effect::failsOnRetry).map(this::rejectedRetry));
   }
 
   /**
@@ -58,32 +58,30 @@ public record TransactionalEffects(RepeatedEffects wording) {
                     .map(problem -> problem.withSeverity(Severity.INFO)));
   }
 
-  /** A unique key makes no second row, but nothing here turns its violation into a success. */
-  private Optional<Problem> rejectedRetry(Effect effect) {
-    boolean rejects =
-        (effect.repetition() == Effect.Repetition.ADDS_OR_FAILS
-                ? effect.evidence().stream().allMatch(each -> each.kind() == Kind.REJECTING_INSERT)
-                : effect.evidence().stream().anyMatch(each -> each.kind() == Kind.REJECTING_INSERT))
-            && effect.evidence().stream()
-                .allMatch(
-                    each ->
-                        each.site().equals(effect.site())
-                            && each.kind() != Kind.CAUGHT_VIOLATION
-                            && each.kind() != Kind.DECLARED);
-    return Optional.of(effect)
-        .filter(any -> rejects)
+  /**
+   * A unique key makes no second row, so its violation is only a warning if other work is lost with
+   * it.
+   */
+  private Problem rejectedRetry(Effect insert) {
+    String why = wording.cause() + ", so each retry violates the unique key";
+    Problem problem =
+        Problem.at(
+                insert.site(),
+                wording.message(RepeatedEffects.subject(insert), insert, "fails on a retry"))
+            .withFix(EffectFixes.OF_REJECTED_INSERT)
+            .withPath(insert.path());
+    return insert.evidence().stream()
+        .filter(each -> each.kind() == Kind.BLOCKED_WORK)
+        .findFirst()
         .map(
-            insert ->
-                Problem.at(
-                        insert.site(),
-                        wording.message(
-                            RepeatedEffects.subject(insert), insert, "fails on a retry"))
-                    .withWhy(
-                        "%s, so each retry violates the unique key and ends in the error handler."
-                            .formatted(wording.cause()))
-                    .withFix(
-                        "Skip the insert if the row exists, or use an upsert. Keep any Kafka send outside that check.")
-                    .withPath(insert.path())
+            lost ->
+                problem
+                    .withWhy("%s, and %s.".formatted(why, lost.description()))
+                    .withRelated(lost.site(), lost.description()))
+        .orElseGet(
+            () ->
+                problem
+                    .withWhy(why + " and ends in the error handler.")
                     .withSeverity(Severity.INFO));
   }
 

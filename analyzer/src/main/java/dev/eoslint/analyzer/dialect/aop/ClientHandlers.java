@@ -61,7 +61,7 @@ public record ClientHandlers(JavaProject project) {
           ? Syntax.expressionsIn(lambda.body()).stream()
               .noneMatch(
                   part -> part instanceof Expression.Call call && call.name().equals("empty"))
-          : Interception.alwaysThrows(lambda.body());
+          : Syntax.alwaysThrows(lambda.body());
     } else if (handler instanceof Expression.Creation created) {
       return created
           .body()
@@ -79,8 +79,7 @@ public record ClientHandlers(JavaProject project) {
         .allMatch(
             method ->
                 switch (method.name()) {
-                  case "handleError" ->
-                      method.body().filter(Interception::alwaysThrows).isPresent();
+                  case "handleError" -> method.body().filter(Syntax::alwaysThrows).isPresent();
                   case "hasError" -> seesServerErrors(method);
                   default -> true;
                 });

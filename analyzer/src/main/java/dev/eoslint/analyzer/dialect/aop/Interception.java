@@ -41,22 +41,6 @@ public record Interception(HarmlessLibraries libraries) {
         .allMatch(part -> !(part instanceof Expression.Call call) || isIdle(call, in, seen));
   }
 
-  /** Returns whether {@code code} never ends normally. */
-  static boolean alwaysThrows(Statement code) {
-    return endsInThrow(code)
-        && Syntax.statementsIn(code).stream().noneMatch(Statement.Return.class::isInstance);
-  }
-
-  private static boolean endsInThrow(Statement code) {
-    if (code instanceof Statement.Block block) {
-      return block.statements().stream().anyMatch(Interception::endsInThrow);
-    } else if (code instanceof Statement.If choice) {
-      return endsInThrow(choice.whenTrue())
-          && choice.whenFalse().filter(Interception::endsInThrow).isPresent();
-    }
-    return code instanceof Statement.Throw;
-  }
-
   private static boolean proceedsOnce(MethodSymbol advice) {
     return advice.declaration().body().filter(body -> proceeds(body.statements())).isPresent();
   }
@@ -89,7 +73,7 @@ public record Interception(HarmlessLibraries libraries) {
     } else if (code instanceof Statement.Try attempt) {
       return proceedsIn(attempt.body())
           && callsIn(attempt).equals(callsIn(attempt.body()))
-          && attempt.handlers().stream().allMatch(handler -> alwaysThrows(handler.body()))
+          && attempt.handlers().stream().allMatch(handler -> Syntax.alwaysThrows(handler.body()))
           && attempt.finallyBlock().filter(Interception::returns).isEmpty();
     }
     return callsIn(code).size() == 1

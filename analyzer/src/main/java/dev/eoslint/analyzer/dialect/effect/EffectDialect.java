@@ -58,6 +58,7 @@ public final class EffectDialect implements Dialect {
             keys,
             reporter,
             new GeneratedValues(),
+            new PartitionValues(),
             new BodyKeys(reporter),
             new StoredReads(),
             new StoreLog(module.facts(), reporter.ledger()));

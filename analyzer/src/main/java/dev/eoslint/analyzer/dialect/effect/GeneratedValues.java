@@ -25,12 +25,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Marks the values that are new in each attempt, or that all records of a partition share. Some of
- * that is a guess from a name, so it holds only while records are processed, where it can weaken a
- * key and no more.
+ * Marks the values that are new in each attempt. Some of that is a guess from a name, so it holds
+ * only while records are processed, where it can weaken a key and no more.
  */
 record GeneratedValues() implements CallObserver, FlowTracker {
-  private static final String CONSUMER_RECORD = "org.apache.kafka.clients.consumer.ConsumerRecord";
+
   private static final String PATTERN = "pattern of a time";
 
   @Override
@@ -59,12 +58,7 @@ record GeneratedValues() implements CallObserver, FlowTracker {
     if (!(result instanceof AbstractValue.Opaque || result instanceof AbstractValue.Scalar)
         || !handlesRecord(call.frame())) {
       return result;
-    } else if (call.calls(CONSUMER_RECORD, "partition") || call.calls(CONSUMER_RECORD, "topic")) {
-      AbstractValue part =
-          result instanceof AbstractValue.Opaque
-              ? new AbstractValue.Scalar(Value.unknown(call.site()), result.sources())
-              : result;
-      return Label.PARTITION.on(part, call.site(), call.method(), call.state());
+
     } else if (result.asValue() instanceof Value.Random && isDate(call)) {
       return AbstractValue.derivedFrom(result.sources());
     } else if (call.typeName().startsWith("java.util.concurrent.atomic.")) {
@@ -148,7 +142,7 @@ record GeneratedValues() implements CallObserver, FlowTracker {
     return AbstractValue.of(new Value.Random(generator, List.of(call.site())));
   }
 
-  private static boolean handlesRecord(Frame frame) {
+  static boolean handlesRecord(Frame frame) {
     return frame.isWatched()
         || frame.iterations().stream().anyMatch(loop -> !loop.sources().isEmpty());
   }

@@ -1,6 +1,8 @@
 package dev.eoslint.analyzer.dialect.flink;
 
+import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteJudge;
 import dev.eoslint.analyzer.dialect.effect.sql.SqlClassifier;
 import dev.eoslint.analyzer.dialect.effect.sql.Statement;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
@@ -38,14 +40,17 @@ final class JdbcSinks {
                 .map(part -> part.text().orElse(String.valueOf(SqlClassifier.HOLE)))
                 .collect(Collectors.joining());
     Statement statement = SqlClassifier.classify(List.of(text));
-    Effect.Repetition repetition =
-        statement.repetition() == Effect.Repetition.UNDECIDED && statement.insert().isPresent()
-            ? Effect.Repetition.ADDS_OR_FAILS
-            : statement.repetition();
+    Judgement judged = WriteJudge.judge(statement.describe());
     List<IdempotencyEvidence> guards =
         statement.guard().map(column -> WriteDescription.conditionOn(column, site)).stream()
             .toList();
     return new Effect(
-        site, EffectKind.SQL, "JdbcSink.sink", repetition, statement.reason(), guards, List.of());
+        site,
+        EffectKind.SQL,
+        "JdbcSink.sink",
+        judged.repetition(),
+        judged.reason(),
+        guards,
+        List.of());
   }
 }

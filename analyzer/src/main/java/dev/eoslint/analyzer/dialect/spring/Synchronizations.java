@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.spring;
 
 import dev.eoslint.analyzer.checker.program.AroundAdvice;
+import dev.eoslint.analyzer.dialect.effect.idempotency.KafkaTransactions;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.Invocation;
@@ -48,7 +49,17 @@ final class Synchronizations implements ThirdPartySemantics {
         call.calls(MANAGER, "registerSynchronization")
             ? call.argumentAs(0, HeapObject.Instance.class).map(HeapObject.Instance::type)
             : Optional.empty();
-    if (type.isEmpty() || isInKafkaAlone(call.frame())) {
+    if (type.isEmpty()) {
+      return Optional.empty();
+    } else if (isInKafkaAlone(call.frame())) {
+      if (type.get().project().mentions("setTransactionSynchronization")) {
+        run(
+            type.get(),
+            "afterCompletion",
+            List.of(AbstractValue.known("1", call.site())),
+            call,
+            call.frame().elsewhere().inScope(new KafkaTransactions.AfterAbort()));
+      }
       return Optional.empty();
     }
     run(

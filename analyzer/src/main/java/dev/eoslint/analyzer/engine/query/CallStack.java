@@ -23,7 +23,15 @@ public final class CallStack {
    *
    * @param call the call inside it
    */
-  public record Enclosing(Statement statement, Site call, MethodSymbol method) {}
+  public record Enclosing(Statement statement, Site call, MethodSymbol method) {
+
+    /** Returns the handlers of this statement after which the code can go on if the call fails. */
+    public Stream<Statement.Catch> recoveringHandlers() {
+      return statement instanceof Statement.Try attempt && attempt.body().site().contains(call)
+          ? attempt.handlers().stream().filter(handler -> !Syntax.alwaysThrows(handler.body()))
+          : Stream.empty();
+    }
+  }
 
   /** Returns the statements that are being executed at {@code site}, innermost first. */
   public static List<Enclosing> around(Site site, Frame frame) {

@@ -232,4 +232,27 @@ public final class Syntax {
         ? Optional.of(guarded.body())
         : Optional.empty();
   }
+
+  /** Returns whether {@code code} can only end with an exception. */
+  public static boolean alwaysThrows(Statement code) {
+    return endsInThrow(code)
+        && statementsIn(code).stream()
+            .noneMatch(step -> step instanceof Statement.Return || leavesLoopAround(code, step));
+  }
+
+  private static boolean leavesLoopAround(Statement code, Statement step) {
+    return (step instanceof Statement.Break || step instanceof Statement.Continue)
+        && statementsIn(code).stream()
+            .noneMatch(own -> own.site().contains(step.site()) && own instanceof Statement.Loop);
+  }
+
+  private static boolean endsInThrow(Statement code) {
+    if (code instanceof Statement.Block block) {
+      return block.statements().stream().anyMatch(Syntax::endsInThrow);
+    } else if (code instanceof Statement.If choice) {
+      return endsInThrow(choice.whenTrue())
+          && choice.whenFalse().filter(Syntax::endsInThrow).isPresent();
+    }
+    return code instanceof Statement.Throw;
+  }
 }

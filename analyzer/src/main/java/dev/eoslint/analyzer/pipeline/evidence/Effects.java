@@ -46,6 +46,9 @@ public record Effects(FlowCode code, Search search, FlowFacts flows) {
                       query.site(),
                       "'%s' only reads, as its name or URL suggests.".formatted(query.call())));
     }
+    if (code.isTransactional() && !code.onlyProduces()) {
+      new BlockedRetries(code, search).addTo(flows);
+    }
   }
 
   /**

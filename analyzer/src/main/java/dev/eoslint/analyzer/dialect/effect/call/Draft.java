@@ -5,6 +5,8 @@ import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteJudge;
+import dev.eoslint.analyzer.dialect.effect.origin.Origin;
+import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
@@ -222,6 +224,8 @@ public final class Draft {
     /** Its receiver soon forgets the key, unless it is also told that the key lasts. */
     KEY_EXPIRES,
     KEY_LASTS,
+    /** It waits to write under a key whose origin is not known. */
+    UNTRACED_KEY,
     /** The content by which a repetition is recognized is new in each attempt. */
     CHANGING_CONTENT,
     /** It is run for the rows that it returns. */
@@ -340,6 +344,11 @@ public final class Draft {
         text(DEFERRED_REPETITION)
             .map(Repetition::valueOf)
             .flatMap(repetition -> reason.map(why -> WriteDescription.like(repetition, why, basis)))
+            .map(
+                known ->
+                    has(Mark.UNTRACED_KEY)
+                        ? known.under(WriteDescription.Key.named(ValueOrigins.of(Origin.UNKNOWN)))
+                        : known)
             .orElseGet(() -> WriteDescription.unknown(basis));
     return text(DEFERRED).map(kind -> new Deferred(EffectKind.valueOf(kind), write));
   }
@@ -351,6 +360,9 @@ public final class Draft {
     attributes.put(DEFERRED_REPETITION, CallObjects.constant(judged.repetition().name()));
     attributes.put(DEFERRED_BASIS, CallObjects.constant(judged.basis().name()));
     attributes.put(DEFERRED_REASON, CallObjects.constant(judged.reason()));
+    if (judged.untraced() && judged.repetition() == Repetition.SAME_END_STATE) {
+      mark(Mark.UNTRACED_KEY);
+    }
     if (!hasKey()) {
       judged.evidence().stream()
           .filter(IdempotencyEvidence::accepted)

@@ -85,8 +85,17 @@ public record OperationName(List<String> words, Guesser guesser) {
         || (hasOnly(Guess.UPDATING_VERB) && words.stream().anyMatch(Guess.STATUS_WORD::matches));
   }
 
-  /** Returns its first word, and those that {@code validateAndCharge} or {@code tryCharge} add. */
+  /**
+   * Returns its first word, and those that {@code validateAndCharge} or {@code tryCharge} add. The
+   * verb of {@code beginSend} is "send".
+   */
   public Stream<String> verbs() {
+    if (words.size() > 1 && Guess.STARTING_VERB.matches(words.get(0))) {
+      OperationName started = new OperationName(words.subList(1, words.size()), guesser);
+      if (started.changes()) {
+        return started.verbs();
+      }
+    }
     return IntStream.range(0, words.size())
         .filter(index -> index == 0 || Guess.WORD_BEFORE_VERB.matches(words.get(index - 1)))
         .mapToObj(words::get)

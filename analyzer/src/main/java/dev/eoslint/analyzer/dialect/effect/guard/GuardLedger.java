@@ -35,6 +35,7 @@ public final class GuardLedger {
   private final Map<Place, Frame> frames = new HashMap<>();
   private final Set<Store> written = new HashSet<>();
   private final Set<Store> commanded = new HashSet<>();
+  private final Releases releases = new Releases();
   private final Set<Guard> taken = new HashSet<>();
   private final Map<UnitOfWork, IdempotencyEvidence> rolledBackBy = new HashMap<>();
 
@@ -52,6 +53,9 @@ public final class GuardLedger {
     for (Check check : Checks.made(state)) {
       if (write.affects(check)) {
         writesAfter.computeIfAbsent(check, key -> new LinkedHashSet<>()).add(entry);
+        if (write.kind() == Write.Kind.DELETE) {
+          releases.addDelete(check, invocation);
+        }
       }
     }
   }
@@ -61,8 +65,9 @@ public final class GuardLedger {
     changedInPlace.add(collection.column());
   }
 
-  void addCheck(Check check, Frame frame) {
-    frames.putIfAbsent(new Place(check.site(), check.path()), frame);
+  void addCheck(Check check, Invocation call) {
+    frames.putIfAbsent(new Place(check.site(), check.path()), call.frame());
+    releases.addCheck(check, call);
   }
 
   /** Records a command to a collaborator without source, which only its own lookups can see. */
@@ -164,20 +169,31 @@ public final class GuardLedger {
             holds ? IdempotencyEvidence.Kind.DUPLICATE_CHECK : IdempotencyEvidence.Kind.OTHER));
   }
 
-  /** Rejects a check that only some of the records pass on their way to an effect. */
+  /**
+   * Rejects a check whose mark is gone in a retry, or that only some of the records pass on their
+   * way to an effect.
+   */
   private IdempotencyEvidence covering(
       IdempotencyEvidence found, Check check, Site effect, Frame atEffect) {
     Frame atCheck = frames.get(new Place(check.site(), check.path()));
-    return found.accepted()
-            && atCheck != null
-            && OptionalBranches.canSkip(check.site(), atCheck, effect, atEffect)
-        ? new IdempotencyEvidence(
-            check.site(),
-            "'%s' checks for a duplicate on one branch only".formatted(check.call()),
-            false,
-            found.domain(),
-            found.kind())
+    if (!found.accepted()) {
+      return found;
+    } else if (releases.isLock(check)) {
+      return new IdempotencyEvidence(
+          check.site(),
+          "'%s' only takes a lock, which is free again in a retry".formatted(check.call()),
+          false);
+    } else if (releases.isUndoneByAbort(check)) {
+      return rejected(
+          found, "'%s' checks for a mark that a rollback callback removes".formatted(check.call()));
+    }
+    return atCheck != null && OptionalBranches.canSkip(check.site(), atCheck, effect, atEffect)
+        ? rejected(found, "'%s' checks for a duplicate on one branch only".formatted(check.call()))
         : found;
+  }
+
+  private static IdempotencyEvidence rejected(IdempotencyEvidence check, String flaw) {
+    return new IdempotencyEvidence(check.site(), flaw, false, check.domain(), check.kind());
   }
 
   private boolean stopsRetry(Guard guard) {
@@ -200,6 +216,14 @@ public final class GuardLedger {
 
   private Set<Entry> writesAfter(Check check) {
     return writesAfter.getOrDefault(check, Set.of());
+  }
+
+  /**
+   * The model checker runs no rollback callback, so it must not take such a mark for one that
+   * stays.
+   */
+  boolean isUndoneByAbort(Check check) {
+    return releases.isUndoneByAbort(check);
   }
 
   /** Returns whether a branch on what {@code check} has read stops a retry. */

@@ -67,9 +67,19 @@ public final class OptionalBranches {
     return Syntax.methodAround(call, frame).stream()
         .flatMap(method -> CallStack.partsOf(method, Expression.class))
         .filter(test -> test.site().compareTo(call) < 0 && !test.site().contains(call))
+        .filter(test -> !rejectsRecord(test, frame))
         .flatMap(OptionalBranches::testedForPresence)
         .flatMap(tested -> nameOf(tested).stream())
         .anyMatch(keys::contains);
+  }
+
+  private static boolean rejectsRecord(Expression test, Frame frame) {
+    return CallStack.around(test.site(), frame).stream()
+        .anyMatch(
+            level ->
+                level.statement() instanceof Statement.If branch
+                    && branch.condition().equals(test)
+                    && Syntax.alwaysThrows(branch.whenTrue()));
   }
 
   private static Stream<Expression> testedForPresence(Expression test) {

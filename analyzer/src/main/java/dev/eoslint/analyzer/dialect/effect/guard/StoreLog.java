@@ -11,6 +11,7 @@ import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /** Tells the model checker which calls check and write which stores. It answers no call. */
@@ -42,20 +43,23 @@ public final class StoreLog implements CallObserver {
 
   /** Says that the sources do not show whether a unique key stops a copy of {@code insert}. */
   public static void assumesKey(Invocation insert) {
-    Place place = Place.of(insert.site(), insert.frame());
-    insert
-        .engine()
-        .semantics(StoreLog.class)
-        .forEach(log -> log.facts.trace().meanings().assumesKey(place));
+    tell(CallMeanings::assumesKey, insert);
   }
 
   /** Says that the key of {@code insert} has a value that may differ in a retry. */
   public static void doubtsKey(Invocation insert) {
-    Place place = Place.of(insert.site(), insert.frame());
-    insert
-        .engine()
+    tell(CallMeanings::doubtsKey, insert);
+  }
+
+  static void insertsUnchecked(Invocation insert) {
+    tell(CallMeanings::insertsUnchecked, insert);
+  }
+
+  private static void tell(BiConsumer<CallMeanings, Place> fact, Invocation call) {
+    Place place = Place.of(call.site(), call.frame());
+    call.engine()
         .semantics(StoreLog.class)
-        .forEach(log -> log.facts.trace().meanings().doubtsKey(place));
+        .forEach(log -> fact.accept(log.facts.trace().meanings(), place));
   }
 
   /** Says that {@code place} changes an entity that only a later save would write. */
@@ -68,7 +72,7 @@ public final class StoreLog implements CallObserver {
 
   private void add(Check check, AbstractValue result, Invocation call) {
     names.add(check.store());
-    ledger.addCheck(check, call.frame());
+    ledger.addCheck(check, call);
     boolean scalar =
         Guess.SCALAR_RESULT_METHOD.matches(call.method())
             || result
@@ -80,13 +84,16 @@ public final class StoreLog implements CallObserver {
     meanings.checks(
         Place.of(call.site(), call.frame()),
         () ->
-            new Step.Check(
-                names.of(check.store()),
-                check.kind() == Check.Kind.CLAIM || check.kind() == Check.Kind.UNTRACKED,
-                check.kind() == Check.Kind.STATE_LOOKUP,
-                scalar,
-                check.column().orElse(""),
-                ledger.guards(check)));
+            ledger.isUndoneByAbort(check)
+                ? Optional.empty()
+                : Optional.of(
+                    new Step.Check(
+                        names.of(check.store()),
+                        check.kind() == Check.Kind.CLAIM || check.kind() == Check.Kind.UNTRACKED,
+                        check.kind() == Check.Kind.STATE_LOOKUP,
+                        scalar,
+                        check.column().orElse(""),
+                        ledger.guards(check))));
   }
 
   private void add(Write write, Invocation call) {

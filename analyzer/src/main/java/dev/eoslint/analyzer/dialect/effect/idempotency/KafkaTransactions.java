@@ -17,6 +17,9 @@ public final class KafkaTransactions {
    */
   public record Topology() implements Frame.EnclosingScope {}
 
+  /** A callback that runs when the Kafka transaction has aborted. */
+  public record AfterAbort() implements Frame.WatchedScope {}
+
   private KafkaTransactions() {}
 
   /** Returns whether the abort of a transaction repeats {@code call}. */

@@ -83,7 +83,11 @@ public final class EntityMappings {
       for (Variable variable : owner.declaration().fields()) {
         alwaysNew |= isNullableVersion(variable);
         if (isMarked("identifier", variable.annotations(), owner)) {
-          identifier = kind(variable.annotations(), owner);
+          // A document store ignores JPA's annotation, and makes an id for an object that has none.
+          identifier =
+              isDocument(entity)
+                  ? Identifier.GIVEN_IF_MISSING
+                  : kind(variable.annotations(), owner);
           field = Optional.of(variable.name());
         }
       }
@@ -98,6 +102,11 @@ public final class EntityMappings {
     List<List<String>> keys = new ArrayList<>(UniqueConstraints.of(entity, field));
     boolean complete = identifier != Identifier.UNKNOWN && addKeysOfTable(entity, field, keys);
     return new EntityMapping(identifier, field, keys, complete, alwaysNew, prePersist);
+  }
+
+  private static boolean isDocument(TypeSymbol type) {
+    return type.declaration().annotation("Document").isPresent()
+        && type.declaration().annotation("Entity").isEmpty();
   }
 
   /** Adds the keys that the schema declares, and returns whether all keys are then known. */

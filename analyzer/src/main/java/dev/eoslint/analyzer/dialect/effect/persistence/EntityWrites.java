@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.dialect.effect.guard.Check;
 import dev.eoslint.analyzer.dialect.effect.guard.Checks;
 import dev.eoslint.analyzer.dialect.effect.guard.Store;
 import dev.eoslint.analyzer.dialect.effect.guard.StoreLog;
+import dev.eoslint.analyzer.dialect.effect.guard.UncheckedInserts;
 import dev.eoslint.analyzer.dialect.effect.guard.Write;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
@@ -215,6 +216,9 @@ public final class EntityWrites implements ThirdPartySemantics {
       Write.Kind kind =
           modified.isEmpty() && written.rejectsDuplicate() ? Write.Kind.UNIQUE_ROW : Write.Kind.ROW;
       reporter.writes(Write.of(store, kind), EffectReporter.callOf(invocation), invocation);
+      if (kind == Write.Kind.UNIQUE_ROW) {
+        UncheckedInserts.note(store, written.keyFields(), invocation);
+      }
       if (written.reliesOnUndeclaredKey()) {
         StoreLog.assumesKey(invocation);
       }

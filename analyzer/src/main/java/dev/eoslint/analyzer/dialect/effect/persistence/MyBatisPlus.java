@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.dialect.effect.call.Draft;
 import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
 import dev.eoslint.analyzer.dialect.effect.guard.Computed;
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteOperation;
 import dev.eoslint.analyzer.dialect.effect.sql.SqlClassifier;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
@@ -14,7 +15,6 @@ import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
-import dev.eoslint.analyzer.model.Effect.Repetition;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.List;
 import java.util.Locale;
@@ -76,8 +76,7 @@ public record MyBatisPlus(
       // A query is a lookup of the entity, like those that the mapper inherits.
       return own.filter(
               draft ->
-                  SqlWrite.of(draft, call.state()).statement().repetition()
-                      != Repetition.READS_ONLY)
+                  SqlWrite.of(draft, call.state()).statement().operation() != WriteOperation.READ)
           .map(draft -> executions.execute(draft, EffectReporter.callOf(call), result, call));
     } else if (repository.declared(call).isPresent()) {
       return Optional.empty();

@@ -179,7 +179,9 @@ record SpringDataQueries(EffectReporter reporter) {
     }
     Optional<JavaType> type =
         switch (invocation.method()) {
-          case "findById", "findOne" -> Optional.of(byId(repository, entity.get()));
+          case "findById" -> Optional.of(byId(repository, entity.get()));
+          case "findOne" ->
+              isGivenId(invocation) ? entity : Optional.of(byId(repository, entity.get()));
           case "findAll", "findAllById", "selectList", "listByIds" ->
               Optional.of(generic("java.util.List", entity.get()));
           case "getById", "getOne", "getReferenceById", "selectById", "selectOne" -> entity;
@@ -188,6 +190,24 @@ record SpringDataQueries(EffectReporter reporter) {
     return type.<AbstractValue>map(
             known -> new AbstractValue.Opaque(Optional.of(known), result.sources()))
         .orElse(result);
+  }
+
+  /**
+   * Spring Data 1 has {@code findOne(id)}, which returns no {@code Optional}. Later overloads take
+   * a specification or an example.
+   */
+  private static boolean isGivenId(Invocation call) {
+    AbstractValue argument = call.argumentOrOpaque(0);
+    return argument instanceof AbstractValue.Scalar
+        || argument
+            .typeIfOpaque()
+            .map(JavaType::simpleName)
+            .filter(
+                type ->
+                    LibraryName.NUMBER_TYPE.matches(type)
+                        || type.equals("String")
+                        || type.equals("UUID"))
+            .isPresent();
   }
 
   private static JavaType generic(String name, JavaType argument) {

@@ -11,6 +11,7 @@ import dev.eoslint.analyzer.dialect.effect.guard.DuplicateKeys;
 import dev.eoslint.analyzer.dialect.effect.guard.Replacements;
 import dev.eoslint.analyzer.dialect.effect.guard.Store;
 import dev.eoslint.analyzer.dialect.effect.guard.StoreLog;
+import dev.eoslint.analyzer.dialect.effect.guard.UncheckedInserts;
 import dev.eoslint.analyzer.dialect.effect.guard.Write;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
 import dev.eoslint.analyzer.dialect.effect.idempotency.KafkaTransactions;
@@ -153,7 +154,7 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
       Invocation invocation) {
     if (shape.drawsFromSequence()) {
       return Label.GENERATED.on(result, invocation.site(), "nextval", invocation.state());
-    } else if (statement.repetition() == Repetition.READS_ONLY) {
+    } else if (statement.operation() == WriteOperation.READ) {
       Check.Kind kind =
           IdempotencyNames.isStatus(shape.condition())
               ? Check.Kind.STATE_LOOKUP
@@ -173,6 +174,9 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
       StoreLog.doubtsKey(invocation);
     }
     Store store = Store.of(domain, table());
+    statement
+        .insert()
+        .ifPresent(insert -> UncheckedInserts.note(store, insert.columns(), invocation));
     AbstractValue count =
         claim(invocation)
             .filter(kind -> !lacksKey(invocation))
@@ -195,15 +199,15 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
 
   /** Returns in what way the update count tells the first attempt from a retry, if it does. */
   private Optional<Check.Kind> claim(Invocation invocation) {
-    if (shape.inserts() && statement.repetition() == Repetition.SAME_END_STATE) {
+    if (shape.inserts() && statement.operation() == WriteOperation.SET) {
       return Optional.of(shape.updates() ? Check.Kind.UNTRACKED : Check.Kind.CLAIM)
           .filter(kind -> key(invocation).generator().isEmpty());
     }
     boolean conditional =
         guard(invocation).isPresent()
             || shape.deletes()
-            || (shape.endsOwnCondition() && statement.repetition() == Repetition.SAME_END_STATE)
-            || (testsState(invocation) && statement.repetition() != Repetition.ADDS_ANOTHER_EFFECT);
+            || (shape.endsOwnCondition() && statement.operation() == WriteOperation.SET)
+            || (testsState(invocation) && statement.operation() != WriteOperation.ADD);
     return conditional ? Optional.of(Check.Kind.UNTRACKED) : Optional.empty();
   }
 
@@ -298,25 +302,20 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
       return WriteDescription.of(
           WriteOperation.INSERT,
           "a retry inserts a second row because the database generates its key");
-    } else if (random.isPresent()
-        && (insert || statement.repetition() == Repetition.SAME_END_STATE)) {
+    } else if (random.isPresent() && (insert || statement.operation() == WriteOperation.SET)) {
       return WriteDescription.of(insert ? WriteOperation.INSERT : WriteOperation.UPSERT)
           .under(rowKey(ValueOrigins.generatedBy(random.get())));
-    } else if (statement.repetition() != Repetition.ADDS_ANOTHER_EFFECT && lacksKey(invocation)) {
+    } else if (statement.operation() != WriteOperation.ADD && lacksKey(invocation)) {
       return WriteDescription.of(
               WriteOperation.INSERT, "a retry inserts a second row because " + TableKeys.NO_KEY)
           .basedOn(Basis.SCHEMA_WITHOUT_KEY);
     }
-    return switch (statement.repetition()) {
-      case READS_ONLY -> WriteDescription.read();
-      case SAME_END_STATE -> WriteDescription.set();
-      case ADDS_ANOTHER_EFFECT -> WriteDescription.add(statement.reason());
-      case ADDS_OR_FAILS, UNDECIDED ->
-          statement
-              .insert()
-              .map(plain -> inserted(plain, invocation))
-              .orElseGet(this::notUnderstood);
-    };
+    return statement.operation() == WriteOperation.UNKNOWN
+        ? statement
+            .insert()
+            .map(plain -> inserted(plain, invocation))
+            .orElseGet(this::notUnderstood)
+        : statement.describe();
   }
 
   /** Returns the texts one of which {@code sql} is; unknown parts are holes. */

@@ -95,6 +95,12 @@ final class WrittenEntity {
     };
   }
 
+  List<String> keyFields() {
+    return Stream.concat(
+            mapping.identifierField().stream(), mapping.uniqueKeys().stream().flatMap(List::stream))
+        .toList();
+  }
+
   /** Replaces a null id, so that code which requires the id after the save stays reachable. */
   void assignIdentifier() {
     Optional<Instance> saved = invocation.state().object(entity, Instance.class);
@@ -123,9 +129,7 @@ final class WrittenEntity {
     State state = invocation.state().fork();
     // The heap leaves unassigned fields unknown, and callbacks test them for null.
     Map<String, AbstractValue> fields = new LinkedHashMap<>(created.get().fields());
-    Stream.concat(
-            mapping.identifierField().stream(), mapping.uniqueKeys().stream().flatMap(List::stream))
-        .forEach(field -> fields.putIfAbsent(field, new AbstractValue.Null()));
+    keyFields().forEach(field -> fields.putIfAbsent(field, new AbstractValue.Null()));
     update(created.get(), fields, state);
     for (MethodSymbol callback : mapping.prePersist()) {
       invocation
@@ -154,7 +158,10 @@ final class WrittenEntity {
     if (hasStableUniqueKey()) {
       evidence.add(
           new IdempotencyEvidence(
-              invocation.site(), "another column of the entity is unique", true));
+              invocation.site(),
+              "another column of the entity is unique",
+              true,
+              IdempotencyEvidence.Kind.UNIQUE_COLUMN));
     }
     DuplicateKeys.evidence(invocation).filter(caught -> mayViolateKey()).ifPresent(evidence::add);
     return write

@@ -8,10 +8,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Tells what a second execution of an SQL statement does.
+ * Tells whether an SQL statement reads, overwrites, inserts or accumulates.
  *
  * <p>It reads tokens and their nesting, which all dialects share. Of what it does not understand
- * nothing is said: the answer is {@code UNDECIDED}.
+ * nothing is said: the answer is {@code UNKNOWN}.
  */
 public final class SqlClassifier {
 

@@ -1,22 +1,24 @@
 package dev.eoslint.analyzer.dialect.effect.sql;
 
-import dev.eoslint.analyzer.model.Effect.Repetition;
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteOperation;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * What is known of an SQL statement.
  *
- * @param repetition what a second execution with the same parameters does
- * @param reason why, without final period; empty when it is undecided
+ * @param operation what its text alone shows it to do; for a plain insert, that mostly depends on
+ *     the schema
+ * @param harm what a retry adds, without final period; empty if nothing shows that
  * @param table the table that it writes or, for queries, reads first
  * @param guard the column that a second execution would fail the condition on
  * @param insert what it inserts, when it is an insert without any provision for repetition
  * @param row the values of an insert
  */
 public record Statement(
-    Repetition repetition,
-    String reason,
+    WriteOperation operation,
+    String harm,
     Optional<String> table,
     Optional<String> guard,
     Optional<Insert> insert,
@@ -26,12 +28,12 @@ public record Statement(
   public static final String NOT_EXISTS = "NOT EXISTS";
 
   private Statement(
-      Repetition repetition,
-      String reason,
+      WriteOperation operation,
+      String harm,
       Optional<String> table,
       Optional<String> guard,
       Optional<Insert> insert) {
-    this(repetition, reason, table, guard, insert, InsertedRow.UNKNOWN);
+    this(operation, harm, table, guard, insert, InsertedRow.UNKNOWN);
   }
 
   /**
@@ -44,44 +46,43 @@ public record Statement(
   public record Insert(Optional<String> keyParameter, List<String> columns) {}
 
   static Statement undecided(Optional<String> table) {
-    return new Statement(Repetition.UNDECIDED, "", table, Optional.empty(), Optional.empty());
+    return new Statement(WriteOperation.UNKNOWN, "", table, Optional.empty(), Optional.empty());
   }
 
   static Statement reads(Optional<String> table) {
-    return new Statement(
-        Repetition.READS_ONLY, "it only reads", table, Optional.empty(), Optional.empty());
+    return new Statement(WriteOperation.READ, "", table, Optional.empty(), Optional.empty());
   }
 
   static Statement repeats(Optional<String> table) {
-    return new Statement(
-        Repetition.SAME_END_STATE,
-        "a retry leaves the same rows",
-        table,
-        Optional.empty(),
-        Optional.empty());
+    return new Statement(WriteOperation.SET, "", table, Optional.empty(), Optional.empty());
   }
 
-  static Statement adds(String reason, Optional<String> table, Optional<String> guard) {
-    return new Statement(Repetition.ADDS_ANOTHER_EFFECT, reason, table, guard, Optional.empty());
+  static Statement adds(String harm, Optional<String> table, Optional<String> guard) {
+    return new Statement(WriteOperation.ADD, harm, table, guard, Optional.empty());
   }
 
   static Statement plainInsert(Optional<String> newKey, Optional<String> table, Insert insert) {
     return new Statement(
-        newKey.isPresent() ? Repetition.ADDS_ANOTHER_EFFECT : Repetition.UNDECIDED,
+        newKey.isPresent() ? WriteOperation.ADD : WriteOperation.UNKNOWN,
         newKey.map(key -> "a retry inserts a second row because " + key).orElse(""),
         table,
         Optional.empty(),
         Optional.of(insert));
   }
 
+  /** Describes it without its parameters and its schema. */
+  public WriteDescription describe() {
+    return WriteDescription.of(insert.isPresent() ? WriteOperation.INSERT : operation, harm);
+  }
+
   Statement withRow(InsertedRow values) {
-    return new Statement(repetition, reason, table, guard, insert, values);
+    return new Statement(operation, harm, table, guard, insert, values);
   }
 
   /** Returns what statements have in common of which one is executed; one may be guarded. */
   static Statement common(List<Statement> alternatives) {
     Statement first = alternatives.get(0);
-    boolean agree = alternatives.stream().allMatch(each -> each.repetition == first.repetition);
+    boolean agree = alternatives.stream().allMatch(each -> each.operation == first.operation);
     return agree
         ? alternatives.stream().filter(each -> each.guard.isPresent()).findFirst().orElse(first)
         : undecided(Optional.empty());
@@ -99,19 +100,15 @@ public record Statement(
         parts.stream()
             .filter(
                 part ->
-                    part.repetition == Repetition.ADDS_ANOTHER_EFFECT
-                        || part.repetition == Repetition.UNDECIDED)
+                    part.operation == WriteOperation.ADD
+                        || part.operation == WriteOperation.UNKNOWN)
             .toList();
     if (unsafe.isEmpty()) {
       return repeats(table);
     }
     boolean guarded = parts.stream().anyMatch(part -> part.guard.isPresent());
     return unsafe.stream()
-        .filter(
-            part ->
-                part.repetition == Repetition.ADDS_ANOTHER_EFFECT
-                    && part.insert.isEmpty()
-                    && !guarded)
+        .filter(part -> part.operation == WriteOperation.ADD && part.insert.isEmpty() && !guarded)
         .findFirst()
         .orElseGet(() -> undecided(table));
   }

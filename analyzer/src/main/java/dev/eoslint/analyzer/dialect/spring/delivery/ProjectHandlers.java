@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.dialect.inject.Execution;
 import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.record.Recording;
 import dev.eoslint.analyzer.engine.spi.Engine;
 import dev.eoslint.analyzer.engine.state.HeapObject.Closure;
@@ -12,7 +13,6 @@ import dev.eoslint.analyzer.facts.Handling;
 import dev.eoslint.analyzer.facts.Trace;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
@@ -35,14 +35,7 @@ final class ProjectHandlers {
         .flatMap(object -> object.type().declaration().methods().stream())
         .filter(method -> method.name().equals("handleError"))
         .forEach(method -> method.body().ifPresent(bodies::add));
-    return !bodies.isEmpty() && bodies.stream().allMatch(ProjectHandlers::alwaysThrows);
-  }
-
-  private static boolean alwaysThrows(Statement body) {
-
-    return body instanceof Statement.Block block
-        && block.statements().stream().anyMatch(Statement.Throw.class::isInstance)
-        && TreeWalk.find(Statement.Return.class, body).findAny().isEmpty();
+    return !bodies.isEmpty() && bodies.stream().allMatch(Syntax::alwaysThrows);
   }
 
   /**

@@ -2,7 +2,7 @@ package dev.eoslint.analyzer.dialect.effect.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.eoslint.analyzer.model.Effect.Repetition;
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteOperation;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,7 +23,7 @@ class SqlClassifierTest {
         "/* hint */ SELECT nextval('order_seq')"
       })
   void readsOnly(String sql) {
-    assertThat(SqlClassifier.classify(sql).repetition()).isEqualTo(Repetition.READS_ONLY);
+    assertThat(SqlClassifier.classify(sql).operation()).isEqualTo(WriteOperation.READ);
   }
 
   @ParameterizedTest
@@ -54,7 +54,7 @@ class SqlClassifierTest {
         "UPDATE \"Order\" SET \"Total\" = ? WHERE \"Id\" = ?;"
       })
   void leavesTheSameRows(String sql) {
-    assertThat(SqlClassifier.classify(sql).repetition()).isEqualTo(Repetition.SAME_END_STATE);
+    assertThat(SqlClassifier.classify(sql).operation()).isEqualTo(WriteOperation.SET);
   }
 
   @ParameterizedTest
@@ -97,8 +97,8 @@ class SqlClassifierTest {
   void addsAnotherEffect(String sql, String reason) {
     Statement statement = SqlClassifier.classify(sql);
 
-    assertThat(statement.repetition()).isEqualTo(Repetition.ADDS_ANOTHER_EFFECT);
-    assertThat(statement.reason()).contains(reason);
+    assertThat(statement.operation()).isEqualTo(WriteOperation.ADD);
+    assertThat(statement.harm()).contains(reason);
     assertThat(statement.guard()).isEmpty();
   }
 
@@ -118,7 +118,7 @@ class SqlClassifierTest {
   void seesTheConditionThatFailsASecondTime(String sql, String guard) {
     Statement statement = SqlClassifier.classify(sql);
 
-    assertThat(statement.repetition()).isEqualTo(Repetition.ADDS_ANOTHER_EFFECT);
+    assertThat(statement.operation()).isEqualTo(WriteOperation.ADD);
     assertThat(statement.guard()).contains(guard);
   }
 
@@ -142,33 +142,33 @@ class SqlClassifierTest {
         "SELECT id INTO temp FROM orders"
       })
   void isUndecidedWhereTheTextDoesNotTell(String sql) {
-    assertThat(SqlClassifier.classify(sql).repetition()).isEqualTo(Repetition.UNDECIDED);
+    assertThat(SqlClassifier.classify(sql).operation()).isEqualTo(WriteOperation.UNKNOWN);
   }
 
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       value = {
-        "UPDATE @ SET n = n + ? WHERE id = ? | ADDS_ANOTHER_EFFECT",
-        "UPDATE @.account SET n = n + ? WHERE id = ? | ADDS_ANOTHER_EFFECT",
-        "UPDATE acc_@ SET n = n + ? WHERE id = ? | ADDS_ANOTHER_EFFECT",
-        "UPDATE a SET n = n + @ WHERE id = @ | ADDS_ANOTHER_EFFECT",
-        "UPDATE a SET n = n + ? WHERE id = ? @ | UNDECIDED",
-        "UPDATE a SET @ WHERE id = ? | UNDECIDED",
-        "UPDATE a SET n = n + 1 @ | UNDECIDED",
-        "INSERT INTO a (id) VALUES (nextval('s')) @ | UNDECIDED",
-        "@ | UNDECIDED",
-        "SELECT * FROM @ WHERE @ | READS_ONLY"
+        "UPDATE @ SET n = n + ? WHERE id = ? | ADD",
+        "UPDATE @.account SET n = n + ? WHERE id = ? | ADD",
+        "UPDATE acc_@ SET n = n + ? WHERE id = ? | ADD",
+        "UPDATE a SET n = n + @ WHERE id = @ | ADD",
+        "UPDATE a SET n = n + ? WHERE id = ? @ | UNKNOWN",
+        "UPDATE a SET @ WHERE id = ? | UNKNOWN",
+        "UPDATE a SET n = n + 1 @ | UNKNOWN",
+        "INSERT INTO a (id) VALUES (nextval('s')) @ | UNKNOWN",
+        "@ | UNKNOWN",
+        "SELECT * FROM @ WHERE @ | READ"
       })
-  void toleratesUnknownTablesAndValuesButNotUnknownClauses(String sql, Repetition expected) {
-    assertThat(SqlClassifier.classify(sql.replace('@', SqlClassifier.HOLE)).repetition())
+  void toleratesUnknownTablesAndValuesButNotUnknownClauses(String sql, WriteOperation expected) {
+    assertThat(SqlClassifier.classify(sql.replace('@', SqlClassifier.HOLE)).operation())
         .isEqualTo(expected);
   }
 
   @Test
   void knowsBoundsThatAreReachedOnce() {
-    assertThat(SqlClassifier.classify("UPDATE a SET n = GREATEST(n, ?) WHERE id = ?").repetition())
-        .isNotEqualTo(Repetition.ADDS_ANOTHER_EFFECT);
+    assertThat(SqlClassifier.classify("UPDATE a SET n = GREATEST(n, ?) WHERE id = ?").operation())
+        .isNotEqualTo(WriteOperation.ADD);
   }
 
   @ParameterizedTest
@@ -177,8 +177,8 @@ class SqlClassifierTest {
     String sql =
         "UPDATE a SET n = n + " + "(".repeat(depth) + "1" + ")".repeat(depth) + " WHERE id = ?";
 
-    assertThat(SqlClassifier.classify(sql).repetition())
-        .isEqualTo(depth > 12 ? Repetition.UNDECIDED : Repetition.ADDS_ANOTHER_EFFECT);
+    assertThat(SqlClassifier.classify(sql).operation())
+        .isEqualTo(depth > 12 ? WriteOperation.UNKNOWN : WriteOperation.ADD);
   }
 
   @ParameterizedTest
@@ -190,13 +190,13 @@ class SqlClassifierTest {
     "case, when 1 then 1 end"
   })
   void readsOrdinaryNestingAndRefusesDeepNesting(String opening, String closing) {
-    assertThat(addingNested(opening, closing, 3)).isEqualTo(Repetition.ADDS_ANOTHER_EFFECT);
-    assertThat(addingNested(opening, closing, 13)).isEqualTo(Repetition.UNDECIDED);
+    assertThat(addingNested(opening, closing, 3)).isEqualTo(WriteOperation.ADD);
+    assertThat(addingNested(opening, closing, 13)).isEqualTo(WriteOperation.UNKNOWN);
   }
 
-  private static Repetition addingNested(String opening, String closing, int depth) {
+  private static WriteOperation addingNested(String opening, String closing, int depth) {
     String operand = (opening + " ").repeat(depth) + "a" + (" " + closing).repeat(depth);
-    return SqlClassifier.classify("update t set n = n + " + operand).repetition();
+    return SqlClassifier.classify("update t set n = n + " + operand).operation();
   }
 
   @ParameterizedTest
@@ -213,7 +213,7 @@ class SqlClassifierTest {
         "UPDATE a SET n = n + 1 WHERE id = ?;;;"
       })
   void survivesWhatIsNoStatement(String sql) {
-    assertThat(SqlClassifier.classify(sql).repetition()).isNotEqualTo(Repetition.READS_ONLY);
+    assertThat(SqlClassifier.classify(sql).operation()).isNotEqualTo(WriteOperation.READ);
   }
 
   @Test
@@ -236,12 +236,12 @@ class SqlClassifierTest {
   void agreesOnlyOnWhatAllAlternativesDo() {
     assertThat(
             SqlClassifier.classify(List.of("UPDATE a SET n = n + 1", "UPDATE a SET n = ?"))
-                .repetition())
-        .isEqualTo(Repetition.UNDECIDED);
+                .operation())
+        .isEqualTo(WriteOperation.UNKNOWN);
     assertThat(
             SqlClassifier.classify(List.of("UPDATE a SET n = n + 1", "UPDATE b SET m = m + 1"))
-                .repetition())
-        .isEqualTo(Repetition.ADDS_ANOTHER_EFFECT);
+                .operation())
+        .isEqualTo(WriteOperation.ADD);
   }
 
   @Test

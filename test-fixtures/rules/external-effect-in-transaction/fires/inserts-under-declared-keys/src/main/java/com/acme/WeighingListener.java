@@ -17,10 +17,10 @@ class WeighingListener {
 
   @KafkaListener(topics = "weighings")
   void onWeighing(String value) {
-    jdbc.update("INSERT INTO truck (plate) VALUES (?)", value); // expect: external-effect-in-transaction (info)
-    jdbc.update("INSERT INTO trailer (plate) VALUES (?)", value); // expect: external-effect-in-transaction (info)
-    jdbc.update("INSERT INTO driver (licence) VALUES (?)", value); // expect: external-effect-in-transaction (info)
-    jdbc.update("INSERT INTO gate (label) VALUES (?)", value); // expect: external-effect-in-transaction (info)
+    jdbc.update("INSERT INTO truck (plate) VALUES (?)", value); // expect: external-effect-in-transaction
+    jdbc.update("INSERT INTO trailer (plate) VALUES (?)", value); // expect: external-effect-in-transaction
+    jdbc.update("INSERT INTO driver (licence) VALUES (?)", value); // expect: external-effect-in-transaction
+    jdbc.update("INSERT INTO gate (label) VALUES (?)", value); // expect: external-effect-in-transaction
     kafka.send("weighed", value);
   }
 }

@@ -5,7 +5,7 @@ import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.core.KafkaTemplate;
 import org.springframework.stereotype.Component;
 
-/** A repeated sample violates the primary key: the attempt fails as a whole and nothing is filed twice. */
+/** A repeated sample violates the primary key: after an abort the row stays, and no retry gets to the send. */
 @Component
 class CoreSampleListener {
 
@@ -19,7 +19,7 @@ class CoreSampleListener {
 
   @KafkaListener(topics = "core-samples")
   void onSample(CoreSample sample) {
-    jdbc.sql( // expect: external-effect-in-transaction (info)
+    jdbc.sql( // expect: external-effect-in-transaction
             """
             INSERT INTO core_sample (barcode, well, depth_cm)
             VALUES (:barcode, :well, :depthCm)
