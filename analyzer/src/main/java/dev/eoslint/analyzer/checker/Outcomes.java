@@ -113,6 +113,7 @@ final class Outcomes {
     }
     events.addAll(restart.events());
     History history = new History(events);
+    runner.visit(history);
     boolean patterns = HarmPatterns.mayMatch(history);
     for (int index = 0; index < expectations.size(); index++) {
       Expectation expected = expectations.get(index);
@@ -155,6 +156,7 @@ final class Outcomes {
         });
     if (passed) {
       for (Step step : losses.lostSteps(record, expected, counts, history)) {
+        runner.visit(history);
         add(new Harm(losses.blameFor(step, record, history), step, record, history));
       }
     }

@@ -26,6 +26,12 @@ final class ScenarioRunner {
   /** The nodes that all runs of one pipeline may evaluate together. */
   static final long BUDGET = 6_000_000;
 
+  /**
+   * The fields of objects and events of runs that it may visit besides. One node can lead to
+   * thousands of them.
+   */
+  static final long VISITS = 12_000_000;
+
   /** Up to this many, the search combines all routes with all faults. */
   private static final long CHEAP = 100_000;
 
@@ -40,6 +46,8 @@ final class ScenarioRunner {
   private final boolean oneCall;
   private boolean remembers;
   private long work;
+  private long visits;
+  private boolean tooLong;
 
   /**
    * Prepares the runs of a program.
@@ -116,6 +124,13 @@ final class ScenarioRunner {
         given -> {
           Run run = sharedRun(given);
           work += run.work();
+          visits += run.fieldsWalked();
+          // If the usual run is cut off, there is nothing to compare the others with.
+          tooLong |=
+              run.end() == Run.End.OUT_OF_BUDGET
+                  && given.faults().isEmpty()
+                  && given.route().choices().isEmpty()
+                  && given.start().equals(Durable.EMPTY);
           // After a restart, one batch can hold both records that a check knows and new ones.
           remembers |=
               run.shows(Run.Trait.REMEMBERS)
@@ -197,12 +212,17 @@ final class ScenarioRunner {
     return work;
   }
 
+  /** Counts a pass over the events of a run against the budget. */
+  void visit(History history) {
+    visits += history.events().size();
+  }
+
   boolean isCheap() {
     return work() <= CHEAP;
   }
 
   boolean isSpent() {
-    return work() > BUDGET || needsMoreCalls();
+    return work() > BUDGET || visits > VISITS || tooLong || needsMoreCalls();
   }
 
   boolean keepsRecord(Step step) {

@@ -12,6 +12,8 @@ import dev.eoslint.analyzer.checker.machine.Scenario;
 import dev.eoslint.analyzer.checker.program.Container;
 import dev.eoslint.analyzer.checker.program.Op;
 import dev.eoslint.analyzer.checker.program.Program;
+import dev.eoslint.analyzer.checker.program.Routine;
+import dev.eoslint.analyzer.checker.program.Slot;
 import dev.eoslint.analyzer.checker.program.Step;
 import java.util.Collections;
 import java.util.List;
@@ -88,6 +90,58 @@ final class SearchCostTest {
 
     assertThat(new ModelChecker(runner, NO_CLASSES).search().complete()).isFalse();
     assertThat(runner.work()).isLessThan(ScenarioRunner.BUDGET + 1_000_000);
+  }
+
+  @Test
+  void aSearchEndsIfItsUsualRunIsCutOff() {
+    ScenarioRunner runner =
+        new ScenarioRunner(
+            code.listener(writes(30), new Op.Block(Collections.nCopies(500_000, RECORD))), true);
+    assertThat(new ModelChecker(runner, NO_CLASSES).search().complete()).isFalse();
+    assertThat(runner.work()).isLessThan(ScenarioRunner.BUDGET / 3);
+  }
+
+  @Test
+  void walksOverLargeObjectsCountAgainstTheBudget() {
+    Routine constructor = new Routine(code.site(), "Wide", "<init>", List.of(), false);
+    constructor.define(
+        new Op.Block(
+            IntStream.range(0, 2_000)
+                .<Op>mapToObj(
+                    index ->
+                        new Op.Assign(
+                            code.site(),
+                            new Op.Field(new Op.Self(), new Slot("Wide", "f" + index), null),
+                            RECORD,
+                            false))
+                .toList()),
+        List.of(),
+        false,
+        false);
+    Op create =
+        new Op.Assign(
+            code.site(),
+            FLAG,
+            new Op.New(code.site(), List.of("Wide"), List.of(), constructor, false),
+            false);
+    Op walks = new Op.Block(Collections.nCopies(500, new Op.Unknown("hash", List.of(FLAG))));
+    ScenarioRunner runner = new ScenarioRunner(code.listener(create, walks, writes(30)), true);
+    assertThat(new ModelChecker(runner, NO_CLASSES).search().complete()).isFalse();
+    assertThat(runner.work()).isLessThan(ScenarioRunner.BUDGET / 10);
+  }
+
+  @Test
+  void aRecursionThatOnlyComputesDoesNotUseUpTheBudget() {
+    List<Routine> visitors =
+        Stream.generate(() -> new Routine(code.site(), "Diff", "visit", List.of(), false))
+            .limit(6)
+            .toList();
+    List<Op> calls =
+        visitors.stream()
+            .<Op>map(each -> new Op.Invoke(code.site(), new Op.Self(), List.of(), List.of(each)))
+            .toList();
+    visitors.forEach(each -> each.define(new Op.Block(calls), List.of(), false, false));
+    assertThat(nodes(code.listener(calls.get(0), writes(1)), NO_CLASSES)).isLessThan(100_000);
   }
 
   @Test

@@ -27,6 +27,7 @@ final class Heap {
   private final Machine machine;
   private final Map<Slot, Val> ambient = new HashMap<>();
   private final Map<Integer, Map<String, Long>> changes = new HashMap<>();
+  private final Map<Integer, Integer> hashesOfChanges = new HashMap<>();
   private final Set<Val> drained = Collections.newSetFromMap(new IdentityHashMap<>());
   private final IdentityHashMap<Val, Slot> signals = new IdentityHashMap<>();
 
@@ -101,15 +102,19 @@ final class Heap {
 
   /** Returns a hash of what the code has assigned to the fields of the data of {@code records}. */
   int changesFor(int records) {
-    return changes.getOrDefault(records, Map.of()).hashCode();
+    return hashesOfChanges.getOrDefault(records, 0);
+  }
+
+  private void noteChange(int records, String field, long symbol) {
+    Long before = changes.computeIfAbsent(records, first -> new HashMap<>()).put(field, symbol);
+    int replaced = before == null ? 0 : Map.entry(field, before).hashCode();
+    hashesOfChanges.merge(records, Map.entry(field, symbol).hashCode() - replaced, Integer::sum);
   }
 
   void write(Val owner, Slot slot, Val value) {
     if (owner instanceof Data data && data.records() != 0) {
       machine.loadedRows.noteChange(data);
-      changes
-          .computeIfAbsent(data.records(), records -> new HashMap<>())
-          .put(slot.name(), Data.of("", value).symbol());
+      noteChange(data.records(), slot.name(), Data.of("", value).symbol());
     }
     if (owner instanceof Data data && machine.loadedRows.isLoaded(data)) {
       machine.loadedRows.setColumn(data, slot, value);

@@ -16,8 +16,10 @@ final class Instance implements Val.Composite {
   final Map<String, Val> captured;
   final Map<Slot, Val> fields = new LinkedHashMap<>();
   boolean inConstruction = true;
+  private final Run run;
 
-  Instance(List<String> types, Val outer, Map<String, Val> captured) {
+  Instance(List<String> types, Val outer, Map<String, Val> captured, Run run) {
+    this.run = run;
     this.types = types;
     this.outer = outer;
     this.captured = captured;
@@ -25,6 +27,7 @@ final class Instance implements Val.Composite {
 
   @Override
   public Iterable<Val> parts() {
+    run.fieldsWalked += fields.size();
     return fields.values();
   }
 }

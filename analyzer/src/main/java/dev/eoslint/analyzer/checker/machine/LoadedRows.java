@@ -61,7 +61,7 @@ final class LoadedRows {
     }
   }
 
-  /** Returns the columns that a save of the entity under {@code key} writes. */
+  /** Returns a copy of the columns that a save of the entity under {@code key} writes. */
   Map<String, Val> columnsAt(Durable.Key key) {
     Map<String, Val> columns = new HashMap<>(entities.getOrDefault(key, Map.of()));
     columns.keySet().removeAll(unsaved);

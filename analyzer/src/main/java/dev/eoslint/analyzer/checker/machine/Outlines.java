@@ -27,28 +27,33 @@ final class Outlines {
     if (outline.always()) {
       return true;
     }
-    // In a handler, a change of the record's data may be how the failure is stored.
-    boolean inHandler = machine.thread.handlers > 0;
-    // The result may hold a record that it is given, and be asked for its offset later.
-    boolean keepsRecords = machine.program.code().usesOffsets();
-    int records = Data.of("", operands).records();
-    if (records == 0
-        ? outline.creates()
-        : Integer.bitCount(records) > 1 || (inHandler && outline.changes())) {
-      return false;
-    }
     for (Val operand : operands) {
-      boolean plain =
-          operand instanceof Val.Composite
-              ? !outline.changes() && Data.of("", operand).records() != 0
-              : !(operand.equals(Val.NULL)
-                  || operand.equals(Val.TRUE)
-                  || operand.equals(Val.FALSE));
-      if (!plain || !isData(operand, keepsRecords, DEEPEST)) {
+      if (!isPlain(operand, outline, machine)) {
         return false;
       }
     }
-    return true;
+    // In a handler, a change of the record's data may be how the failure is stored.
+    boolean inHandler = machine.thread.handlers > 0;
+
+    int records = Data.of("", operands).records();
+    return records == 0
+        ? !outline.creates()
+        : Integer.bitCount(records) == 1 && !(inHandler && outline.changes());
+  }
+
+  /**
+   * The search for what is no data ends at the first find, so it comes before the walk over all
+   * that an object holds.
+   */
+  private static boolean isPlain(Val operand, Outline outline, Machine machine) {
+    // The result may hold a record that it is given, and be asked for its offset later.
+    boolean keepsRecords = machine.program.code().usesOffsets();
+    return operand instanceof Val.Composite
+        ? !outline.changes()
+            && isData(operand, keepsRecords, DEEPEST)
+            && Data.of("", operand).records() != 0
+        : !(operand.equals(Val.NULL) || operand.equals(Val.TRUE) || operand.equals(Val.FALSE))
+            && isData(operand, keepsRecords, DEEPEST);
   }
 
   static boolean isData(Val value) {
@@ -57,14 +62,13 @@ final class Outlines {
 
   private static boolean isData(Val value, boolean keepsRecords, int depth) {
     // A buffer must run alike whether it holds one record or several, as their runs are compared.
-    if (value instanceof Instance
-        || (value instanceof Aggregate && Data.of("", value).records() == 0)) {
+    if (value instanceof Instance || value instanceof Aggregate) {
       for (Val part : Val.partsOf(value)) {
         if (depth == 0 || !isData(part, keepsRecords, depth - 1)) {
           return false;
         }
       }
-      return true;
+      return value instanceof Instance || Data.of("", value).records() == 0;
     }
     return (value instanceof Data data && !data.is(EXACT))
         || (value instanceof Val.Rec && !keepsRecords)

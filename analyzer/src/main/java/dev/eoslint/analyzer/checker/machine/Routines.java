@@ -12,8 +12,10 @@ import dev.eoslint.analyzer.knowledge.library.Exceptions;
 import dev.eoslint.analyzer.model.Site;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
@@ -27,9 +29,21 @@ final class Routines {
 
   private static final int DEEPEST = 120;
 
+  /**
+   * The nodes after which a recursion that only computes is cut off. Each of its branches recurses,
+   * so it grows exponentially.
+   */
+  private static final int LONGEST_RECURSION = 1_000;
+
   private final Machine machine;
   private final Proxies proxies;
   private final List<Routine> running = new ArrayList<>();
+
+  /** How many nodes had been evaluated when each running routine began. */
+  private final int[] starts = new int[DEEPEST];
+
+  /** The routines of the recursions that were cut off, which this run does not enter again. */
+  private final Set<Routine> cutOff = new HashSet<>();
 
   Routines(Machine machine) {
     this.machine = machine;
@@ -114,9 +128,8 @@ final class Routines {
   }
 
   Val create(Op.New creation, List<Val> arguments, Activation at) {
-    List<String> names = creation.types().stream().map(Exceptions::nameOf).toList();
-    if (names.stream()
-        .anyMatch(name -> name.endsWith("Exception") || name.equals(Exceptions.ANY))) {
+    if (isException(creation)) {
+      List<String> names = creation.types().stream().map(Exceptions::nameOf).toList();
       List<String> types = new ArrayList<>(names);
       names.stream()
           .filter(name -> name.endsWith("Exception"))
@@ -128,10 +141,21 @@ final class Routines {
         new Instance(
             creation.types(),
             at.self,
-            creation.captures() ? new HashMap<>(at.variables) : Map.of());
+            creation.captures() ? new HashMap<>(at.variables) : Map.of(),
+            machine.run);
     enter(creation.constructor(), object, arguments);
     object.inConstruction = false;
     return object;
+  }
+
+  private static boolean isException(Op.New creation) {
+    for (String type : creation.types()) {
+      if (type.endsWith("Exception")
+          || (type.endsWith(Exceptions.ANY) && Exceptions.nameOf(type).equals(Exceptions.ANY))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   Val call(Closure closure, List<Val> arguments) {
@@ -163,19 +187,25 @@ final class Routines {
     if (!self.equals(Val.NULL)) {
       operands.add(self);
     }
-    operands.addAll(new TreeMap<>(captured).values());
+    if (!captured.isEmpty()) {
+      operands.addAll(new TreeMap<>(captured).values());
+    }
     return operands;
   }
 
-  private boolean isRunningTwice(Routine routine) {
+  private boolean recursesTooFar(Routine routine) {
     int first = running.indexOf(routine);
-    return first >= 0 && first != running.lastIndexOf(routine);
+    if (first >= 0 && machine.run.work - starts[first] > LONGEST_RECURSION) {
+      cutOff.addAll(running.subList(first, running.size()));
+    }
+    return (!cutOff.isEmpty() && cutOff.contains(routine))
+        || (first >= 0 && first != running.lastIndexOf(routine));
   }
 
   private Val run(Routine routine, Val self, Map<String, Val> captured, List<Val> arguments) {
     if (running.size() >= DEEPEST) {
       throw new Halt(Run.End.STUCK);
-    } else if (!routine.isActive() && isRunningTwice(routine)) {
+    } else if (!routine.isActive() && recursesTooFar(routine)) {
       // Both arms of its conditions run, so a walk over nested data would never end.
       return Data.of(routine.name(), arguments);
     }
@@ -208,6 +238,7 @@ final class Routines {
               ? arguments.get(index)
               : routine.spreads() ? ABSENT : Data.named(name));
     }
+    starts[running.size()] = machine.run.work;
     running.add(routine);
     try {
       Val value = machine.evaluator.evaluate(routine.body(), at);

@@ -48,6 +48,7 @@ public final class Run {
   int passed;
   long sleptMillis;
   int work;
+  long fieldsWalked;
   private final BranchChoices route;
 
   Run(BranchChoices route) {
@@ -258,6 +259,14 @@ public final class Run {
   /** Returns the number of nodes that it evaluated. */
   public int work() {
     return work;
+  }
+
+  /**
+   * Returns how many fields it has visited to store a row, or to learn which records an object
+   * holds.
+   */
+  public long fieldsWalked() {
+    return fieldsWalked;
   }
 
   /** Returns whether the code has returned other data of these records than in {@code other}. */

@@ -14,7 +14,6 @@ import dev.eoslint.analyzer.knowledge.library.Exceptions;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -181,7 +180,8 @@ final class Stores {
             .isPresent()) {
       throw new Thrown(duplicateKey(step));
     }
-    Map<String, Val> columns = new HashMap<>(machine.loadedRows.columnsAt(key));
+    Map<String, Val> columns = machine.loadedRows.columnsAt(key);
+    machine.run.fieldsWalked += columns.size();
     rows.stream()
         .findFirst()
         .flatMap(row -> RowOperands.among(row, Instance.class))
