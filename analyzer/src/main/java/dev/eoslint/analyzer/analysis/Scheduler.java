@@ -76,7 +76,7 @@ final class Scheduler {
   }
 
   private long filesOf(UnitInputs inputs) {
-    return workspace.files().of(inputs.unit().members()).count();
+    return workspace.files().of(inputs.unit().classPath()).filter(SourceFile::matters).count();
   }
 
   private UnitFacts run(UnitInputs inputs) {

@@ -86,7 +86,12 @@ public record Method(
   }
 
   public boolean hasAnnotation(String simpleName) {
-    return annotations.stream().anyMatch(it -> it.simpleName().equals(simpleName));
+    for (Annotation annotation : annotations) {
+      if (annotation.simpleName().equals(simpleName)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Returns whether only a call in its own file can run it, and no framework. */

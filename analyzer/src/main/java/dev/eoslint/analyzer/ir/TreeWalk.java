@@ -44,16 +44,22 @@ public final class TreeWalk {
   }
 
   private static <T> Stream<T> find(Class<T> form, Consumer<TreeWalk> start) {
-    List<Object> all = new ArrayList<>();
-    Consumer<Statement> withLocals =
-        statement -> {
-          all.add(statement);
-          if (statement instanceof Statement.LocalVariables locals) {
-            all.addAll(locals.variables());
+    List<T> found = new ArrayList<>();
+    Consumer<Object> keep =
+        code -> {
+          if (form.isInstance(code)) {
+            found.add(form.cast(code));
           }
         };
-    start.accept(new TreeWalk(withLocals, all::add));
-    return all.stream().filter(form::isInstance).map(form::cast);
+    Consumer<Statement> withLocals =
+        statement -> {
+          keep.accept(statement);
+          if (statement instanceof Statement.LocalVariables locals) {
+            locals.variables().forEach(keep);
+          }
+        };
+    start.accept(new TreeWalk(withLocals, keep::accept));
+    return found.stream();
   }
 
   /**
@@ -142,6 +148,11 @@ public final class TreeWalk {
       creation.outer().ifPresent(this::visit);
       visitAll(creation.arguments());
       creation.body().ifPresent(this::visit);
+    } else if (expression instanceof Expression.Call call) {
+      if (call.scope().isPresent()) {
+        visit(call.scope().get());
+      }
+      visitAll(call.arguments());
     } else if (expression instanceof Expression.Lambda lambda) {
       visit(lambda.body());
     } else if (expression instanceof Expression.Switch choice) {

@@ -59,10 +59,10 @@ public record Site(String file, int startLine, int startColumn, int endLine, int
 
   /** Returns whether this range contains {@code other} of the same file. */
   public boolean contains(Site other) {
-    return file.equals(other.file)
-        && (startLine < other.startLine
+    return (startLine < other.startLine
             || (startLine == other.startLine && startColumn <= other.startColumn))
-        && (endLine > other.endLine || (endLine == other.endLine && endColumn >= other.endColumn));
+        && (endLine > other.endLine || (endLine == other.endLine && endColumn >= other.endColumn))
+        && file.equals(other.file);
   }
 
   /** Returns the range from the start of this one to the end of {@code last}. */

@@ -81,7 +81,8 @@ public final class JavaType {
 
   /** Returns whether the name is not resolved, and is written like a type variable. */
   public boolean isVariable() {
-    return name.chars().noneMatch(letter -> letter == '.' || Character.isLowerCase(letter))
+    return name.indexOf('.') < 0
+        && name.chars().noneMatch(Character::isLowerCase)
         && symbol().isEmpty();
   }
 

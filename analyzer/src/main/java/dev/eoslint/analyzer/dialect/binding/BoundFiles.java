@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.binding;
 
+import dev.eoslint.analyzer.config.ConfigFile;
 import dev.eoslint.analyzer.config.Stages;
 import dev.eoslint.analyzer.dialect.spi.TextParser;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
@@ -9,6 +10,7 @@ import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.ConfigMap;
 import dev.eoslint.analyzer.environment.CandidateFiles;
 import dev.eoslint.analyzer.environment.Configurations;
+import dev.eoslint.analyzer.source.Deferred;
 import dev.eoslint.analyzer.source.Folders;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.HashMap;
@@ -31,10 +33,12 @@ final class BoundFiles {
       Set.of("server", "logging", "metrics", "admin", "health");
 
   private final Configurations configurations;
+  private final Deferred<List<ConfigFile>> aboutKafka;
   private final Map<TypeSymbol, Optional<DataNode>> matching = new HashMap<>();
 
   BoundFiles(Configurations configurations) {
     this.configurations = configurations;
+    this.aboutKafka = new Deferred<>(() -> configurations.structuredFilesWith(ABOUT_KAFKA));
   }
 
   /** Returns the content of the file of the tree that {@code source} opens. */
@@ -92,7 +96,7 @@ final class BoundFiles {
 
   private Optional<DataNode> search(TypeSymbol type) {
     List<DataNode> fitting =
-        configurations.structuredFilesWith(ABOUT_KAFKA).stream()
+        aboutKafka.get().stream()
             .flatMap(file -> DataNode.rootOf(file, /* assumed= */ true).stream())
             .filter(root -> fits(root, type))
             .toList();

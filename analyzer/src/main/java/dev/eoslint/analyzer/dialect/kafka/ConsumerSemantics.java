@@ -136,12 +136,12 @@ final class ConsumerSemantics {
       }
       case "commitSync", "commitAsync" -> commits.commit(consumer, invocation);
       case "beginningOffsets",
-          "committed",
-          "endOffsets",
-          "listTopics",
-          "offsetsForTimes",
-          "partitionsFor",
-          "position" ->
+              "committed",
+              "endOffsets",
+              "listTopics",
+              "offsetsForTimes",
+              "partitionsFor",
+              "position" ->
           facts.client(consumer).ifPresent(ClientFact::markQuerying);
       default -> {
         // Other calls do not change what is followed.
@@ -204,7 +204,7 @@ final class ConsumerSemantics {
   }
 
   private static void ageMetadata(int consumer, State state) {
-    for (int object : state.protocol().idsOf(GroupMetadata.class::isInstance)) {
+    for (int object : state.protocol().idsOf(GroupMetadata.class)) {
       state.changeStatuses(
           object,
           status ->

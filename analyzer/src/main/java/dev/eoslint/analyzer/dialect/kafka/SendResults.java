@@ -136,7 +136,7 @@ final class SendResults {
   /** Notes the sends of a transaction that is committed whose results nothing has taken. */
   void commit(int producer, Invocation commit) {
     State state = commit.state();
-    for (int future : state.protocol().idsOf(SendTypestate.Unchecked.class::isInstance)) {
+    for (int future : state.protocol().idsOf(SendTypestate.Unchecked.class)) {
       List<SendTypestate.Unchecked> results = state.statuses(future, SendTypestate.Unchecked.class);
       boolean unchecked =
           results.size() == state.statuses(future).size()

@@ -24,6 +24,14 @@ public final class IdMap<V> {
   private static final int BITS = 4;
   private static final int WIDTH = 1 << BITS;
 
+  /**
+   * The slot of a branch that holds the tags of all its values, once a search has asked for them.
+   */
+  private static final int TAGS = WIDTH;
+
+  /** Selects every value, tagged or not. */
+  private static final long ALL = 0;
+
   /** Branches and, in the lowest ones, values; {@code null} where there is none. */
   private final Object[] root;
 
@@ -35,6 +43,11 @@ public final class IdMap<V> {
     this.shift = shift;
   }
 
+  /** A value with a set of bits, by which a search skips the branches that hold nothing for it. */
+  public interface Tagged {
+    long tags();
+  }
+
   /** What is done with each entry. */
   public interface Entries<V> {
 
@@ -43,7 +56,7 @@ public final class IdMap<V> {
   }
 
   public static <V> IdMap<V> empty() {
-    return new IdMap<>(new Object[WIDTH], 0);
+    return new IdMap<>(newBranch(), 0);
   }
 
   /** Returns the value of {@code id}, which is not negative. */
@@ -74,7 +87,12 @@ public final class IdMap<V> {
 
   /** Returns this map with each value changed; itself if no change gives another object. */
   public IdMap<V> replaceAll(UnaryOperator<V> change) {
-    return of(replaceAll(root, shift, change));
+    return replaceAll(ALL, change);
+  }
+
+  /** As above, for the values that have one of {@code tags}. */
+  public IdMap<V> replaceAll(long tags, UnaryOperator<V> change) {
+    return selects(tags, root) ? of(replaceAll(root, shift, tags, change)) : this;
   }
 
   /**
@@ -98,18 +116,30 @@ public final class IdMap<V> {
     } else if (shift > other.shift) {
       forEachBeside(other.higher(), entries);
     } else {
-      forEach(root, other.root, shift, 0, entries);
+      forEach(root, other.root, shift, 0, ALL, entries);
     }
   }
 
   /** Takes all entries. */
   public void forEach(Entries<V> entries) {
-    forEach(root, null, shift, 0, entries);
+    forEach(ALL, entries);
   }
 
-  /** Returns whether {@code test} holds for a value. */
-  public boolean anyMatch(Predicate<V> test) {
-    return anyMatch(root, shift, test);
+  /** Takes the entries that have one of {@code tags}. */
+  public void forEach(long tags, Entries<V> entries) {
+    if (selects(tags, root)) {
+      forEach(root, null, shift, 0, tags, entries);
+    }
+  }
+
+  /** Returns whether a value has one of {@code tags}. */
+  public boolean has(long tags) {
+    return selects(tags, root);
+  }
+
+  /** Returns whether {@code test} holds for a value that has one of {@code tags}. */
+  public boolean anyMatch(long tags, Predicate<V> test) {
+    return selects(tags, root) && anyMatch(root, shift, tags, test);
   }
 
   /** Returns the ids in ascending order. */
@@ -117,6 +147,28 @@ public final class IdMap<V> {
     Set<Integer> ids = new LinkedHashSet<>();
     forEach((id, value) -> ids.add(id));
     return Collections.unmodifiableSet(ids);
+  }
+
+  private static Object[] newBranch() {
+    return new Object[WIDTH + 1];
+  }
+
+  private static boolean selects(long tags, Object entry) {
+    return tags == ALL || (tagsOf(entry) & tags) != 0;
+  }
+
+  private static long tagsOf(Object entry) {
+    if (!(entry instanceof Object[] branch)) {
+      return ((Tagged) entry).tags();
+    } else if (branch[TAGS] instanceof Long known) {
+      return known;
+    }
+    long all = 0;
+    for (int index = 0; index < WIDTH; index++) {
+      all |= branch[index] == null ? 0 : tagsOf(branch[index]);
+    }
+    branch[TAGS] = all;
+    return all;
   }
 
   private IdMap<V> of(Object[] changed) {
@@ -128,7 +180,7 @@ public final class IdMap<V> {
   }
 
   private IdMap<V> higher() {
-    Object[] higher = new Object[WIDTH];
+    Object[] higher = newBranch();
     higher[0] = root;
     return new IdMap<>(higher, shift + BITS);
   }
@@ -142,7 +194,7 @@ public final class IdMap<V> {
     if (shift == 0) {
       return set(branch, branch, index, value);
     }
-    Object[] next = branch[index] == null ? new Object[WIDTH] : (Object[]) branch[index];
+    Object[] next = branch[index] == null ? newBranch() : (Object[]) branch[index];
     return set(branch, branch, index, put(next, shift - BITS, id, value));
   }
 
@@ -153,15 +205,15 @@ public final class IdMap<V> {
     return left;
   }
 
-  private Object[] replaceAll(Object[] branch, int shift, UnaryOperator<V> change) {
+  private Object[] replaceAll(Object[] branch, int shift, long tags, UnaryOperator<V> change) {
     Object[] changed = branch;
     for (int index = 0; index < WIDTH; index++) {
       Object before = branch[index];
-      if (before != null) {
+      if (before != null && selects(tags, before)) {
         Object after =
             shift == 0
                 ? change.apply(value(before))
-                : replaceAll((Object[]) before, shift - BITS, change);
+                : replaceAll((Object[]) before, shift - BITS, tags, change);
         changed = set(changed, branch, index, after);
       }
     }
@@ -200,32 +252,41 @@ public final class IdMap<V> {
 
   /** Under Java's first compiler, {@code clone} is a call into the virtual machine. */
   private static Object[] copy(Object[] branch) {
-    Object[] copy = new Object[WIDTH];
+    Object[] copy = newBranch();
     System.arraycopy(branch, 0, copy, 0, WIDTH);
     return copy;
   }
 
   private void forEach(
-      Object[] branch, Object @Nullable [] beside, int shift, int prefix, Entries<V> entries) {
+      Object[] branch,
+      Object @Nullable [] beside,
+      int shift,
+      int prefix,
+      long tags,
+      Entries<V> entries) {
     for (int index = 0; branch != beside && index < WIDTH; index++) {
       Object entry = branch[index];
       Object other = beside == null ? null : beside[index];
       int id = prefix | index << shift;
-      if (entry != null && shift == 0 && entry != other) {
+      if (entry == null || entry == other || !selects(tags, entry)) {
+        continue;
+      } else if (shift == 0) {
         entries.take(id, value(entry));
-      } else if (entry != null && shift > 0) {
-        forEach((Object[]) entry, (Object @Nullable []) other, shift - BITS, id, entries);
+      } else {
+        forEach((Object[]) entry, (Object @Nullable []) other, shift - BITS, id, tags, entries);
       }
     }
   }
 
-  private boolean anyMatch(Object[] branch, int shift, Predicate<V> test) {
-    for (Object entry : branch) {
+  private boolean anyMatch(Object[] branch, int shift, long tags, Predicate<V> test) {
+    for (int index = 0; index < WIDTH; index++) {
+      Object entry = branch[index];
       boolean found =
           entry != null
+              && selects(tags, entry)
               && (shift == 0
                   ? test.test(value(entry))
-                  : anyMatch((Object[]) entry, shift - BITS, test));
+                  : anyMatch((Object[]) entry, shift - BITS, tags, test));
       if (found) {
         return true;
       }

@@ -239,6 +239,7 @@ record Dispatch(Interpreter interpreter) {
             .filter(
                 each ->
                     at.frame().entered().stream()
+                        .limit(1)
                         .noneMatch(
                             caller ->
                                 interpreter.framework().areAlternatives(each, caller.owner())))

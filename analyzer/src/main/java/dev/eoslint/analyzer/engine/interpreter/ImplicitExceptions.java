@@ -2,7 +2,6 @@ package dev.eoslint.analyzer.engine.interpreter;
 
 import dev.eoslint.analyzer.engine.exception.Thrown;
 import dev.eoslint.analyzer.engine.state.State;
-import dev.eoslint.analyzer.engine.typestate.Typestate;
 import java.util.Set;
 
 /**
@@ -38,6 +37,6 @@ final class ImplicitExceptions {
   }
 
   private static boolean hasClient(State state) {
-    return state.protocol().isAny(Typestate::isOfClient);
+    return state.protocol().hasClient();
   }
 }

@@ -4,7 +4,6 @@ import dev.eoslint.analyzer.engine.domain.Locals;
 import dev.eoslint.analyzer.engine.state.ProtocolStates;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.typestate.Flag;
-import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.CallStep;
@@ -55,7 +54,7 @@ final class PassedFlags {
   }
 
   private static boolean hasClient(State state) {
-    return state.protocol().isAny(Typestate::isOfClient);
+    return state.protocol().hasClient();
   }
 
   private static String nameOf(int index, Site call) {

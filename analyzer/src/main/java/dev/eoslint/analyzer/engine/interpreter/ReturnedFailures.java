@@ -60,8 +60,9 @@ final class ReturnedFailures {
   }
 
   private static boolean isFailed(State state) {
-    return state.objectsWithStatus().stream()
-        .flatMap(object -> state.statuses(object).stream())
-        .anyMatch(status -> !status.whenPerhapsToldApart().equals(status));
+    return !state
+        .protocol()
+        .idsOf(status -> !status.whenPerhapsToldApart().equals(status))
+        .isEmpty();
   }
 }

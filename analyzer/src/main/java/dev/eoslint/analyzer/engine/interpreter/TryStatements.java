@@ -239,7 +239,7 @@ final class TryStatements {
         type.name(),
         reporting.isAllOf(handler.body().statements(), at.frame().type()),
         attempt.body().site(),
-        at.state().protocol().isAny(Typestate::isOfClient)
+        at.state().protocol().hasClient()
             ? singleCalls.computeIfAbsent(
                 attempt.site(), any -> singleCallOf(attempt.body(), at.frame().type()))
             : Optional.empty(),

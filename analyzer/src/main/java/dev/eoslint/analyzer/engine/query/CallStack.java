@@ -57,7 +57,8 @@ public final class CallStack {
 
   private static void collect(Site call, Frame frame, List<Enclosing> found) {
     for (MethodSymbol method : Syntax.methodAround(call, frame).stream().toList()) {
-      partsOf(method, Statement.class)
+      method.declaration().body().stream()
+          .flatMap(body -> TreeWalk.findNear(call, Statement.class, body))
           .filter(statement -> statement.site().contains(call))
           .forEach(statement -> found.add(new Enclosing(statement, call, method)));
     }

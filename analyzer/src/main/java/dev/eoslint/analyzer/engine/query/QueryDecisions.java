@@ -47,7 +47,10 @@ public final class QueryDecisions {
     if (states.size() < 2) {
       return found;
     }
-    states.forEach(state -> found.addAll(state.protocol().idsOf(QueryAnswer.class::isInstance)));
+    for (State other : states.subList(1, states.size())) {
+      found.addAll(other.protocol().idsBeside(states.get(0).protocol()));
+      found.addAll(states.get(0).protocol().idsBeside(other.protocol()));
+    }
     found.removeIf(question -> wentOneWay(question, states));
     return found;
   }
@@ -70,9 +73,7 @@ public final class QueryDecisions {
   }
 
   private static Optional<QueryAnswer> answer(int object, State state) {
-    return state.statuses(object).stream()
-        .filter(QueryAnswer.class::isInstance)
-        .map(QueryAnswer.class::cast)
-        .findFirst();
+    List<QueryAnswer> answers = state.statuses(object, QueryAnswer.class);
+    return answers.isEmpty() ? Optional.empty() : Optional.of(answers.get(0));
   }
 }

@@ -38,9 +38,13 @@ public final class Syntax {
 
   /** Returns the innermost running method that holds {@code site}. */
   public static Optional<MethodSymbol> methodAround(Site site, Frame frame) {
-    return frame.entered().stream()
-        .filter(method -> method.declaration().site().contains(site))
-        .reduce((outer, inner) -> inner);
+    for (int index = frame.entered().size() - 1; index >= 0; index--) {
+      MethodSymbol method = frame.entered().get(index);
+      if (method.declaration().site().contains(site)) {
+        return Optional.of(method);
+      }
+    }
+    return Optional.empty();
   }
 
   /** Returns the expressions that hold {@code site}, outermost first. */

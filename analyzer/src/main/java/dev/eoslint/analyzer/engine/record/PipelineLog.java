@@ -18,20 +18,31 @@ import java.util.stream.Stream;
  * A merged view of the recordings of all executions of one Kafka pipeline, over all calling
  * contexts. It tells whether a call was ever reached and whether a condition always had the same
  * outcome, from which {@link SkippedCode} finds dead branches.
- *
- * @param otherLoops the poll loops of other pipelines that the same executions ran
  */
-public record PipelineLog(List<Recording> recordings, Set<Site> otherLoops) {
+public final class PipelineLog {
+  private final List<Recording> recordings;
+  private final Set<Site> otherLoops;
+
+  /** All sites of a method share its call paths. */
+  private final Map<List<CallStep>, Boolean> ownPaths = new HashMap<>();
+
+  /**
+   * Leaves out what ran in {@code otherLoops}, the poll loops of other pipelines in the same
+   * executions.
+   */
+  public PipelineLog(List<Recording> recordings, Set<Site> otherLoops) {
+    this.recordings = recordings;
+    this.otherLoops = otherLoops;
+  }
 
   private <T> Stream<T> at(Site site, Function<Recording, SiteTable<T>> table) {
-    return recordings.stream()
-        .flatMap(
-            log ->
-                table
-                    .apply(log)
-                    .all(
-                        site,
-                        path -> path.stream().map(CallStep::site).noneMatch(this::isElsewhere)));
+    return recordings.stream().flatMap(log -> table.apply(log).all(site, this::isOwn));
+  }
+
+  private boolean isOwn(List<CallStep> path) {
+    return otherLoops.isEmpty()
+        || ownPaths.computeIfAbsent(
+            path, calls -> calls.stream().map(CallStep::site).noneMatch(this::isElsewhere));
   }
 
   private boolean isElsewhere(Site call) {

@@ -1,13 +1,17 @@
 package dev.eoslint.analyzer.engine.state;
 
+import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.domain.IdMap;
 import dev.eoslint.analyzer.engine.domain.SharedMap;
 import dev.eoslint.analyzer.engine.typestate.Flag;
 import dev.eoslint.analyzer.engine.typestate.GuardedTypestates;
+import dev.eoslint.analyzer.engine.typestate.PathFact;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
+import dev.eoslint.analyzer.engine.typestate.TypestateTags;
 import dev.eoslint.analyzer.engine.witness.PathTrace;
 import dev.eoslint.analyzer.engine.witness.Step;
 import dev.eoslint.analyzer.engine.witness.Witness;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -15,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -65,12 +68,12 @@ public final class ProtocolStates {
 
   /** Returns the ids of the objects whose protocol states have witnesses. */
   List<Integer> witnessed() {
-    if (!statuses.anyMatch(GuardedTypestates::hasWitnesses)) {
+    if (!statuses.has(TypestateTags.WITNESSED)) {
       return List.of();
     }
-    return ids().stream()
-        .filter(id -> statuses.get(id).filter(GuardedTypestates::hasWitnesses).isPresent())
-        .toList();
+    List<Integer> ids = new ArrayList<>();
+    statuses.forEach(TypestateTags.WITNESSED, (id, possible) -> ids.add(id));
+    return ids;
   }
 
   Witness witnessOf(int id, Typestate status) {
@@ -85,15 +88,51 @@ public final class ProtocolStates {
     return statuses.get(id).map(GuardedTypestates::all).orElseGet(Set::of);
   }
 
+  <T> List<T> of(int id, Class<T> kind) {
+    GuardedTypestates possible = statuses.get(id).orElse(null);
+    if (possible == null) {
+      return List.of();
+    }
+    List<T> found = new ArrayList<>(1);
+    possible.collect(kind, found);
+    return found;
+  }
+
+  <T> List<T> all(Class<T> kind) {
+    List<T> found = new ArrayList<>();
+    statuses.forEach(TypestateTags.ofKind(kind), (id, possible) -> possible.collect(kind, found));
+    return found;
+  }
+
+  /** Returns the ids whose typestates are not the same object in {@code other}. */
+  public Set<Integer> idsBeside(ProtocolStates other) {
+    Set<Integer> ids = new LinkedHashSet<>();
+    statuses.forEachBeside(other.statuses, (id, possible) -> ids.add(id));
+    return ids;
+  }
+
   /** Returns the ids of the objects, in ascending order. */
   Set<Integer> ids() {
     return statuses.ids();
   }
 
-  /** Returns the ids of the objects that can be in such a protocol state, in ascending order. */
+  /**
+   * Returns the ids of the objects that can be in such a protocol state, in ascending order. It
+   * skips each {@link PathFact}.
+   */
   public Set<Integer> idsOf(Predicate<Typestate> property) {
-    Set<Integer> ids = new TreeSet<>();
+    return idsOf(TypestateTags.PROTOCOL, property);
+  }
+
+  /** As above, for the typestates or facts of one kind. */
+  public Set<Integer> idsOf(Class<?> kind) {
+    return idsOf(TypestateTags.ofKind(kind), kind::isInstance);
+  }
+
+  private Set<Integer> idsOf(long tags, Predicate<Typestate> property) {
+    Set<Integer> ids = new LinkedHashSet<>();
     statuses.forEach(
+        tags,
         (id, possible) -> {
           if (possible.isAny(property)) {
             ids.add(id);
@@ -102,8 +141,22 @@ public final class ProtocolStates {
     return ids;
   }
 
-  public boolean isAny(Predicate<Typestate> property) {
-    return statuses.anyMatch(possible -> possible.isAny(property));
+  public boolean has(Class<? extends Typestate> kind) {
+    return statuses.anyMatch(
+        TypestateTags.ofKind(kind), possible -> possible.isAny(kind::isInstance));
+  }
+
+  public boolean hasClient() {
+    return statuses.has(TypestateTags.OF_CLIENT);
+  }
+
+  boolean isUnfinished() {
+    return statuses.has(TypestateTags.UNFINISHED);
+  }
+
+  boolean watches(Frame frame) {
+    return statuses.anyMatch(
+        TypestateTags.PROTOCOL, possible -> possible.isAny(status -> status.watches(frame)));
   }
 
   void set(int id, GuardedTypestates possible) {
@@ -115,7 +168,7 @@ public final class ProtocolStates {
   }
 
   void changeAll(UnaryOperator<Typestate> change) {
-    statuses = statuses.replaceAll(possible -> possible.map(change));
+    statuses = statuses.replaceAll(TypestateTags.PROTOCOL, possible -> possible.map(change));
   }
 
   /**
@@ -123,14 +176,18 @@ public final class ProtocolStates {
    * any of {@code flags}.
    */
   public void changeNotToldApartBy(Collection<Flag> flags, UnaryOperator<Typestate> change) {
-    statuses = statuses.replaceAll(possible -> possible.mapNotToldApartBy(flags, change));
+    statuses =
+        statuses.replaceAll(
+            TypestateTags.PROTOCOL, possible -> possible.mapNotToldApartBy(flags, change));
   }
 
   /**
    * Replaces each protocol state that {@code flag} tells from one that the change leaves as it is.
    */
   public void changeToldApartBy(Flag flag, UnaryOperator<Typestate> change) {
-    statuses = statuses.replaceAll(possible -> possible.mapToldApartBy(flag, change));
+    statuses =
+        statuses.replaceAll(
+            TypestateTags.FLAGGED, possible -> possible.mapToldApartBy(flag, change));
   }
 
   /**
@@ -171,7 +228,7 @@ public final class ProtocolStates {
     statuses = statuses.without(id);
   }
 
-  void remove(int id) {
+  public void remove(int id) {
     statuses = statuses.without(id);
   }
 
@@ -195,7 +252,7 @@ public final class ProtocolStates {
 
   /** Excludes what is possible only when {@code flag} has this value. */
   public void exclude(Flag flag, boolean value) {
-    statuses = statuses.replaceAll(possible -> possible.when(flag, !value));
+    statuses = statuses.replaceAll(TypestateTags.FLAGGED, possible -> possible.when(flag, !value));
   }
 
   /** Says that {@code flag} may become another one at any time, for example on another thread. */
@@ -207,20 +264,23 @@ public final class ProtocolStates {
   void forget(Flag flag) {
     assumptions.removeKeysIf(assumed -> assumed.dependsOn(flag));
     copies = copies.without(each -> each.dependsOn(flag));
-    statuses = statuses.replaceAll(possible -> possible.without(flag));
+    statuses = statuses.replaceAll(TypestateTags.FLAGGED, possible -> possible.without(flag));
   }
 
   /** Says that some flags may have changed. */
   public void forgetIf(Predicate<Flag> changed) {
     assumptions.removeKeysIf(changed);
     copies = copies.without(changed);
-    statuses = statuses.replaceAll(possible -> possible.withoutFlags(changed));
+    statuses =
+        statuses.replaceAll(TypestateTags.FLAGGED, possible -> possible.withoutFlags(changed));
   }
 
   void forgetCallsAfter(int activation) {
     assumptions.removeKeysIf(flag -> flag.isOfCallAfter(activation));
     copies = copies.without(flag -> flag.isOfCallAfter(activation));
-    statuses = statuses.replaceAll(possible -> possible.withoutCallsAfter(activation));
+    statuses =
+        statuses.replaceAll(
+            TypestateTags.FLAGGED, possible -> possible.withoutCallsAfter(activation));
   }
 
   /**
@@ -229,7 +289,9 @@ public final class ProtocolStates {
    * @param negated whether {@code to} is true when {@code from} is false
    */
   public void moveFlag(Flag from, Flag to, boolean negated) {
-    statuses = statuses.replaceAll(possible -> possible.without(to).renamed(from, to, negated));
+    statuses =
+        statuses.replaceAll(
+            TypestateTags.FLAGGED, possible -> possible.without(to).renamed(from, to, negated));
   }
 
   /**
@@ -238,7 +300,8 @@ public final class ProtocolStates {
    * @param negated whether {@code to} is true when {@code from} is false
    */
   public void copyFlag(Flag from, Flag to, boolean negated) {
-    statuses = statuses.replaceAll(possible -> possible.copied(from, to, negated));
+    statuses =
+        statuses.replaceAll(TypestateTags.FLAGGED, possible -> possible.copied(from, to, negated));
   }
 
   /** Says that a test of {@code variable} is one of another flag, until either changes. */

@@ -365,14 +365,12 @@ public final class State {
 
   /** Returns the protocol states of one kind that the object {@code id} can be in. */
   public <T extends Typestate> List<T> statuses(int id, Class<T> kind) {
-    return statuses(id).stream().filter(kind::isInstance).map(kind::cast).toList();
+    return protocol.of(id, kind);
   }
 
   /** Returns the protocol states of one kind of all objects, the oldest object first. */
   public <T extends Typestate> List<T> allStatuses(Class<T> kind) {
-    return protocol.idsOf(kind::isInstance).stream()
-        .flatMap(id -> statuses(id, kind).stream())
-        .toList();
+    return protocol.all(kind);
   }
 
   /** Sets the one protocol state that the object {@code id} is in. */
@@ -430,7 +428,7 @@ public final class State {
 
   /** Returns whether some object may be in a protocol state that something must still end. */
   public boolean isUnfinished() {
-    return protocol.isAny(Typestate::isUnfinished);
+    return protocol.isUnfinished();
   }
 
   /**
@@ -438,7 +436,7 @@ public final class State {
    * frame watched: interpreted in full and never pruned.
    */
   public boolean watches(Frame frame) {
-    return protocol.isAny(status -> status.watches(frame));
+    return protocol.watches(frame);
   }
 
   /**

@@ -12,4 +12,4 @@ import java.util.Set;
  * @param yes the answer for those elements; absent when the predicate says more than that
  */
 public record FilteredElements(Site filter, Set<Integer> questions, Optional<Boolean> yes)
-    implements Typestate {}
+    implements PathFact {}

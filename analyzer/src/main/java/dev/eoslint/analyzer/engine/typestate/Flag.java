@@ -1,5 +1,7 @@
 package dev.eoslint.analyzer.engine.typestate;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * A predicate that the interpreter tracks in path conditions: that a variable, field or getter is
  * {@code true}, is {@code null}, or is a certain enum constant. Its value holds until the variable
@@ -93,5 +95,21 @@ public record Flag(int owner, boolean local, String name, Aspect aspect) {
   /** Returns whether it belongs to a call that came after {@code activation}. */
   public boolean isOfCallAfter(int activation) {
     return local && owner > activation;
+  }
+
+  // The generated methods are slow under Java's first compiler, and each join runs these.
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Flag flag
+        && isAbout(flag)
+        && (aspect instanceof IsConstant
+            ? aspect.equals(flag.aspect)
+            : aspect.getClass() == flag.aspect.getClass());
+  }
+
+  @Override
+  public int hashCode() {
+    return ((owner * 31 + Boolean.hashCode(local)) * 31 + name.hashCode()) * 31
+        + (aspect instanceof IsConstant which ? which.constant().hashCode() : 0);
   }
 }

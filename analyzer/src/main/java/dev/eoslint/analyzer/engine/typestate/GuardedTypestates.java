@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.engine.typestate;
 
+import dev.eoslint.analyzer.engine.domain.IdMap;
 import dev.eoslint.analyzer.engine.witness.Witness;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * under which it arises: for example "in a transaction if {@code begun}, otherwise idle". This
  * keeps typestates path-sensitive across joins.
  */
-public final class GuardedTypestates {
+public final class GuardedTypestates implements IdMap.Tagged {
 
   /** The flags by protocol state; none where it is possible whatever they are. */
   private final Map<Typestate, Map<Flag, Boolean>> conditions;
@@ -33,6 +34,9 @@ public final class GuardedTypestates {
 
   /** All flags of the conditions, which each call and assignment looks through. */
   private Flag @Nullable [] flags;
+
+  /** Zero until it is asked for. */
+  private long tags;
 
   /**
    * How runs come to each protocol state. It is no part of equality, and most objects have none.
@@ -69,6 +73,30 @@ public final class GuardedTypestates {
     return conditions().keySet();
   }
 
+  @Override
+  public long tags() {
+    if (tags == 0) {
+      long all = hasWitnesses() ? TypestateTags.WITNESSED : 0;
+      for (Typestate status : statuses) {
+        all |= TypestateTags.of(status);
+      }
+      for (Map<Flag, Boolean> when : conditions.values()) {
+        all |= when.isEmpty() ? 0 : TypestateTags.FLAGGED;
+      }
+      tags = all;
+    }
+    return tags;
+  }
+
+  /** Adds those of one kind to {@code found}. */
+  public <T> void collect(Class<T> kind, List<T> found) {
+    for (Typestate status : statuses) {
+      if (kind.isInstance(status)) {
+        found.add(kind.cast(status));
+      }
+    }
+  }
+
   public boolean isAny(Predicate<Typestate> property) {
     for (Typestate status : statuses) {
       if (property.test(status)) {
@@ -87,9 +115,6 @@ public final class GuardedTypestates {
   public GuardedTypestates or(
       GuardedTypestates other, Map<Flag, Boolean> here, Map<Flag, Boolean> there) {
 
-    if (equals(other)) {
-      return withWitnessesOf(other);
-    }
     Map<Typestate, Map<Flag, Boolean>> joined = new LinkedHashMap<>();
     conditions.forEach(
         (status, when) -> {
@@ -103,7 +128,11 @@ public final class GuardedTypestates {
             joined.put(status, with(when, there));
           }
         });
-    return new GuardedTypestates(withCommonAnswer(joined), witnesses).withWitnessesOf(other);
+    // Keeping this object lets later joins skip it.
+    return (withCommonAnswer(joined).equals(conditions)
+            ? this
+            : new GuardedTypestates(joined, witnesses))
+        .withWitnessesOf(other);
   }
 
   /** Returns these protocol states, which the paths of {@code other} lead to as well. */
@@ -113,10 +142,10 @@ public final class GuardedTypestates {
     }
     Map<Typestate, Witness> joined = new HashMap<>(witnesses);
     other.witnesses.forEach((status, witness) -> joined.merge(status, witness, Witness::or));
-    return new GuardedTypestates(conditions, joined);
+    return joined.equals(witnesses) ? this : new GuardedTypestates(conditions, joined);
   }
 
-  public boolean hasWitnesses() {
+  private boolean hasWitnesses() {
     return !witnesses.isEmpty();
   }
 
@@ -137,13 +166,31 @@ public final class GuardedTypestates {
       Map<Flag, Boolean> here,
       Map<Flag, Boolean> whenThere,
       Map<Flag, Boolean> there) {
-    return whenHere.equals(whenThere)
-        ? whenHere
-        : inCommon(with(whenHere, here), with(whenThere, there));
+    if (whenHere.equals(whenThere)) {
+      return whenHere;
+    }
+    Map<Flag, Boolean> common = new LinkedHashMap<>();
+    BiConsumer<Flag, Boolean> keep =
+        (flag, value) -> {
+          Boolean other = whenThere.get(flag);
+          if (value.equals(other == null ? there.get(flag) : other)) {
+            common.put(flag, value);
+          }
+        };
+    whenHere.forEach(keep);
+    here.forEach(
+        (flag, value) -> {
+          if (!whenHere.containsKey(flag)) {
+            keep.accept(flag, value);
+          }
+        });
+    return common;
   }
 
   private static Map<Flag, Boolean> with(Map<Flag, Boolean> when, Map<Flag, Boolean> more) {
-    if (more.isEmpty()) {
+    if (when.isEmpty()) {
+      return more;
+    } else if (when.keySet().containsAll(more.keySet())) {
       return when;
     }
     Map<Flag, Boolean> extended = new LinkedHashMap<>(when);
@@ -175,7 +222,7 @@ public final class GuardedTypestates {
   @SuppressWarnings("ReferenceEquality") // most changes leave most protocol states as they are
   public GuardedTypestates map(UnaryOperator<Typestate> change) {
     boolean any = false;
-    for (Typestate status : conditions.keySet()) {
+    for (Typestate status : statuses) {
       any |= change.apply(status) != status;
     }
     return any ? move(status -> Optional.of(change.apply(status))) : this;

@@ -1,8 +1,8 @@
 package dev.eoslint.analyzer.engine.typestate;
 
 import dev.eoslint.analyzer.model.Site;
-import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -18,7 +18,7 @@ import java.util.Optional;
  *
  * @param decisions how the decisions went, by the site of their condition
  */
-public record QueryAnswer(Map<Site, Decision> decisions) implements Typestate {
+public record QueryAnswer(Map<Site, Decision> decisions) implements PathFact {
 
   /** Copies the decisions. */
   public QueryAnswer {
@@ -46,15 +46,18 @@ public record QueryAnswer(Map<Site, Decision> decisions) implements Typestate {
   }
 
   /** Returns what all of {@code answers} have in common. */
-  static QueryAnswer common(Collection<QueryAnswer> answers) {
+  static QueryAnswer common(List<QueryAnswer> answers) {
+    return answers.stream().reduce(QueryAnswer::commonWith).orElseGet(QueryAnswer::open);
+  }
+
+  private QueryAnswer commonWith(QueryAnswer other) {
     Map<Site, Decision> kept = new LinkedHashMap<>();
-    answers.forEach(answer -> kept.putAll(answer.decisions));
-    kept.entrySet()
-        .removeIf(
-            entry ->
-                answers.stream()
-                    .anyMatch(
-                        answer -> !entry.getValue().equals(answer.decisions.get(entry.getKey()))));
-    return new QueryAnswer(kept);
+    decisions.forEach(
+        (site, decision) -> {
+          if (decision.equals(other.decisions.get(site))) {
+            kept.put(site, decision);
+          }
+        });
+    return kept.size() == decisions.size() ? this : new QueryAnswer(kept);
   }
 }

@@ -17,11 +17,16 @@ public final class PathTrace {
   private final @Nullable Step last;
   private final @Nullable PathTrace before;
   private final int length;
+  private final int weight;
 
   private PathTrace(@Nullable Step last, @Nullable PathTrace before, int length) {
     this.last = last;
     this.before = before;
     this.length = length;
+    this.weight =
+        last == null || before == null || last instanceof Step.Transition
+            ? 0
+            : before.weight + weightOf(last);
   }
 
   public PathTrace then(Step step) {
@@ -61,6 +66,9 @@ public final class PathTrace {
 
   /** Returns whether {@code other} is this trail with further steps, which prove no more. */
   boolean isPrefixOf(PathTrace other) {
+    if (weight > other.weight) {
+      return false;
+    }
     PathTrace prefix = other;
     while (prefix.length > length && !(prefix.last instanceof Step.Transition)) {
       prefix = prefix.withoutLast();
@@ -70,17 +78,15 @@ public final class PathTrace {
 
   /** Returns how many steps since the last transition can weaken a proof. */
   int weight() {
-    int weight = 0;
-    for (PathTrace at = this;
-        at.last != null && !(at.last instanceof Step.Transition);
-        at = at.withoutLast()) {
-      boolean hopeless =
-          at.last instanceof Step.Doubt
-              || at.last instanceof Step.UnseenReaction
-              || at.last.equals(new Step.Failure(false));
-      weight += hopeless ? 100 : 1;
-    }
     return weight;
+  }
+
+  private static int weightOf(Step step) {
+    boolean hopeless =
+        step instanceof Step.Doubt
+            || step instanceof Step.UnseenReaction
+            || (step instanceof Step.Failure failure && !failure.known());
+    return hopeless ? 100 : 1;
   }
 
   /** Returns the steps in their order. */

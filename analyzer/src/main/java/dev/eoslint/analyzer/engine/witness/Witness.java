@@ -32,21 +32,23 @@ public final class Witness {
   }
 
   public Witness then(Step step) {
-    return trails.isEmpty()
-        ? this
-        : new Witness(trails.stream().map(trail -> trail.then(step)).toList());
+    List<PathTrace> longer = new ArrayList<>(trails.size());
+    for (PathTrace trail : trails) {
+      longer.add(trail.then(step));
+    }
+    return longer.equals(trails) ? this : new Witness(longer);
   }
 
   /** Returns the witness where two paths meet in the same state. */
-  @SuppressWarnings("ReferenceEquality") // most joins find one witness on both sides
   public Witness or(Witness other) {
-    if (this == other) {
+    if (trails.equals(other.trails)) {
       return this;
     }
     List<PathTrace> all = new ArrayList<>(trails);
     other.trails.forEach(trail -> add(trail, all));
     all.sort(Comparator.comparingInt(PathTrace::weight));
-    return new Witness(List.copyOf(all.subList(0, Math.min(all.size(), MOST_TRAILS))));
+    List<PathTrace> best = all.subList(0, Math.min(all.size(), MOST_TRAILS));
+    return best.equals(trails) ? this : new Witness(List.copyOf(best));
   }
 
   /** A condition drops out once both of its outcomes have led to the same state. */
@@ -59,10 +61,17 @@ public final class Witness {
         return;
       }
     }
-    if (all.stream().noneMatch(known -> known.isPrefixOf(trail))) {
-      all.removeIf(trail::isPrefixOf);
-      all.add(trail);
+    for (PathTrace known : all) {
+      if (known.isPrefixOf(trail)) {
+        return;
+      }
     }
+    for (int index = all.size() - 1; index >= 0; index--) {
+      if (trail.isPrefixOf(all.get(index))) {
+        all.remove(index);
+      }
+    }
+    all.add(trail);
   }
 
   /**

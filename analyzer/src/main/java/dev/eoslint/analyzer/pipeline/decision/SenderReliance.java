@@ -18,6 +18,7 @@ import dev.eoslint.analyzer.pipeline.program.FlowCode;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -52,10 +53,8 @@ record SenderReliance(FlowCode code, FactCollector facts) {
   }
 
   private Stream<MethodSymbol> senderAndCallers() {
-    return code.events(Event::isSend)
-        .flatMap(event -> event.frame().entered().stream().limit(1))
-        .distinct()
-        .flatMap(SenderReliance::withCallers);
+    return withCallers(
+        code.events(Event::isSend).flatMap(event -> event.frame().entered().stream().limit(1)));
   }
 
   /** A caller that is not executed shows its database write only by name. */
@@ -94,10 +93,9 @@ record SenderReliance(FlowCode code, FactCollector facts) {
   }
 
   private Stream<MethodSymbol> leadingTo(Site send) {
-    return code.events(event -> event.isSend() && event.site().equals(send))
-        .flatMap(event -> event.frame().entered().stream())
-        .distinct()
-        .flatMap(SenderReliance::withCallers);
+    return withCallers(
+        code.events(event -> event.isSend() && event.site().equals(send))
+            .flatMap(event -> event.frame().entered().stream()));
   }
 
   private static boolean listens(MethodSymbol method) {
@@ -125,10 +123,11 @@ record SenderReliance(FlowCode code, FactCollector facts) {
   }
 
   /** The callers that reach a sender through an interface are not executed, so names find them. */
-  private static Stream<MethodSymbol> withCallers(MethodSymbol sender) {
+  private static Stream<MethodSymbol> withCallers(Stream<MethodSymbol> senders) {
+    Set<MethodSymbol> seen = new HashSet<>();
     return Stream.iterate(
-            List.of(sender),
-            layer -> layer.stream().flatMap(SenderReliance::callersOf).distinct().toList())
+            senders.filter(seen::add).toList(),
+            layer -> layer.stream().flatMap(SenderReliance::callersOf).filter(seen::add).toList())
         .limit(MOST_LAYERS + 1)
         .flatMap(List::stream);
   }

@@ -16,12 +16,14 @@ import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The code of one pipeline ("flow") as one execution of the abstract interpreter saw it: the
@@ -36,6 +38,7 @@ public final class FlowCode {
   private final List<Site> stated;
   private final Ownership unit;
   private final List<Event> events = new ArrayList<>();
+  private @Nullable Set<MethodSymbol> methods;
 
   FlowCode(FlowFact flow, Trace trace, Optional<PollLoop> loop, Ownership unit) {
     this.unit = unit;
@@ -47,6 +50,7 @@ public final class FlowCode {
 
   void add(Event event) {
     events.add(event);
+    methods = null;
   }
 
   public FlowFact flow() {
@@ -123,13 +127,16 @@ public final class FlowCode {
 
   /** Returns the methods that hold its events, without those that only lead to a poll loop. */
   public Set<MethodSymbol> methods() {
-    Set<MethodSymbol> methods = new LinkedHashSet<>();
-    events.forEach(event -> methods.addAll(event.frame().entered()));
-    loop.ifPresent(
-        known ->
-            known.poll().frame().entered().stream()
-                .limit(known.path().size())
-                .forEach(methods::remove));
+    if (methods == null) {
+      Set<MethodSymbol> found = new LinkedHashSet<>();
+      events.forEach(event -> found.addAll(event.frame().entered()));
+      loop.ifPresent(
+          known ->
+              known.poll().frame().entered().stream()
+                  .limit(known.path().size())
+                  .forEach(found::remove));
+      methods = Collections.unmodifiableSet(found);
+    }
     return methods;
   }
 

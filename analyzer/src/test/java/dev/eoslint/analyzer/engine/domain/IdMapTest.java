@@ -2,10 +2,13 @@ package dev.eoslint.analyzer.engine.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -144,5 +147,29 @@ final class IdMapTest {
 
     assertThat(entries(left)).containsExactlyEntriesOf(leftModel);
     assertThat(entries(left.join(right, IdMapTest::both))).containsExactlyEntriesOf(joined);
+  }
+
+  private record Counted(long tags, AtomicInteger asked) implements IdMap.Tagged {
+    @Override
+    public long tags() {
+      asked.incrementAndGet();
+      return tags;
+    }
+  }
+
+  @Test
+  void aSearchByTagLooksOnlyNearWhatHasItOrHasChanged() {
+    AtomicInteger asked = new AtomicInteger();
+    IdMap<Counted> map = IdMap.empty();
+    for (int id = 0; id < 10_000; id++) {
+      map = map.with(id, new Counted(id == 77 ? 2 : 1, asked));
+    }
+    assertThat(map.has(4)).isFalse();
+    asked.set(0);
+    List<Integer> found = new ArrayList<>();
+    map.with(9_000, new Counted(2, asked)).forEach(2, (id, value) -> found.add(id));
+    assertThat(found).containsExactly(77, 9_000);
+    assertThat(map.without(77).has(2)).isFalse();
+    assertThat(asked).hasValueLessThan(100);
   }
 }

@@ -194,7 +194,7 @@ public final class EffectPlacement {
   /** What follows the commit of a transaction is not repeated, since the offsets were in it. */
   private List<PipelineFact> pollLoops(State state, Frame frame) {
     List<PipelineFact> pipelines = new ArrayList<>();
-    for (int id : state.objectsWithStatus()) {
+    for (int id : state.protocol().idsOf(Polled.class)) {
       for (Polled poll : state.statuses(id, Polled.class)) {
         if (poll.detachments() == frame.ownDetachments()
             && (!poll.loops().isEmpty() || goesOverRecords(frame))

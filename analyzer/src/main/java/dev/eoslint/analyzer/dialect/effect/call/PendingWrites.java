@@ -1,7 +1,7 @@
 package dev.eoslint.analyzer.dialect.effect.call;
 
 import dev.eoslint.analyzer.engine.state.State;
-import dev.eoslint.analyzer.engine.typestate.Typestate;
+import dev.eoslint.analyzer.engine.typestate.PathFact;
 import dev.eoslint.analyzer.model.Effect;
 import java.util.List;
 import java.util.Set;
@@ -10,7 +10,7 @@ import java.util.Set;
 public final class PendingWrites {
 
   /** A write of which no commit was seen yet. */
-  private record Pending(Effect write) implements Typestate {}
+  private record Pending(Effect write) implements PathFact {}
 
   private PendingWrites() {}
 
@@ -23,10 +23,7 @@ public final class PendingWrites {
   public static List<Effect> take(State state) {
     List<Effect> writes =
         state.allStatuses(Pending.class).stream().map(Pending::write).distinct().toList();
-    state
-        .protocol()
-        .idsOf(Pending.class::isInstance)
-        .forEach(id -> state.setStatuses(id, Set.of()));
+    state.protocol().idsOf(Pending.class).forEach(id -> state.setStatuses(id, Set.of()));
     return writes;
   }
 }

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Site;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A call whose result may show that a record was already processed.
@@ -59,5 +60,23 @@ public record Check(
 
   boolean readsSameRowAs(Check other) {
     return site.equals(other.site) && path.equals(other.path);
+  }
+
+  // The generated methods are slow under Java's first compiler, and each read of an entity runs
+  // these.
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Check check
+        && readsSameRowAs(check)
+        && kind == check.kind
+        && column.equals(check.column)
+        && constant.equals(check.constant)
+        && call.equals(check.call)
+        && store.equals(check.store);
+  }
+
+  @Override
+  public int hashCode() {
+    return (site.hashCode() * 31 + path.hashCode()) * 31 + column.hashCode();
   }
 }

@@ -8,9 +8,10 @@ import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.typestate.FilteredElements;
+import dev.eoslint.analyzer.engine.typestate.PathFact;
 import dev.eoslint.analyzer.engine.typestate.QueryAnswer;
-import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.symbols.JavaType;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +26,7 @@ public final class Checks {
   private static final String PROGRESS = "progress";
 
   /** Kept on an object of its own, because the engine owns the typestate of the question. */
-  private record Progress(int question, Check check) implements Typestate {}
+  private record Progress(int question, Check check) implements PathFact {}
 
   private Checks() {}
 
@@ -64,11 +65,12 @@ public final class Checks {
 
   /** Returns the source that labels values of {@code check}, the same one for repeated reads. */
   public static int label(Check check, State state) {
-    return progress(state)
-        .filter(each -> each.check.equals(check))
-        .map(Progress::question)
-        .findFirst()
-        .orElseGet(() -> open(check, state));
+    for (Progress each : state.allStatuses(Progress.class)) {
+      if (each.check.equals(check)) {
+        return each.question;
+      }
+    }
+    return open(check, state);
   }
 
   private static boolean hasNewKey(Invocation check) {
@@ -90,15 +92,16 @@ public final class Checks {
 
   /** Returns the checks whose results are among {@code sources}. */
   public static List<Check> among(Set<Integer> sources, State state) {
-    return sources.stream()
-        .sorted()
-        .flatMap(source -> state.object(source, LibraryObject.class).stream())
-        .flatMap(
-            question -> question.attribute(PROGRESS).flatMap(AbstractValue::onlyObject).stream())
-        .flatMap(progress -> state.statuses(progress, Progress.class).stream())
-        .map(Progress::check)
-        .distinct()
-        .toList();
+    Set<Check> checks = new LinkedHashSet<>();
+    for (int source : new TreeSet<>(sources)) {
+      if (state.object(source).orElse(null) instanceof LibraryObject question
+          && question.attributes().get(PROGRESS) instanceof AbstractValue.Reference progress) {
+        for (Progress each : state.statuses(progress.id(), Progress.class)) {
+          checks.add(each.check);
+        }
+      }
+    }
+    return List.copyOf(checks);
   }
 
   /** Returns the checks made on this path. */
@@ -121,7 +124,11 @@ public final class Checks {
   }
 
   private static Stream<Guard> branches(Progress progress, State state) {
-    return state.statuses(progress.question, QueryAnswer.class).stream()
+    List<QueryAnswer> answers = state.statuses(progress.question, QueryAnswer.class);
+    if (answers.size() == 1 && answers.get(0).decisions().isEmpty()) {
+      return Stream.empty();
+    }
+    return answers.stream()
         .flatMap(answer -> answer.decisions().entrySet().stream())
         .sorted(Map.Entry.comparingByKey())
         .map(

@@ -4,7 +4,7 @@ import dev.eoslint.analyzer.dialect.effect.origin.StoredRead;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.engine.state.State;
-import dev.eoslint.analyzer.engine.typestate.Typestate;
+import dev.eoslint.analyzer.engine.typestate.PathFact;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -19,7 +19,7 @@ public record Computed(List<Check> operands) implements StoredRead {
   public record Operand(Check column) implements StoredRead {}
 
   /** A field of a loaded object that was set to a value calculated from itself. */
-  public record Accumulated(Check column) implements Typestate {}
+  public record Accumulated(Check column) implements PathFact {}
 
   /** Returns the fields of loaded objects that the code has changed by some amount. */
   public static Stream<Check> accumulated(State state) {

@@ -3,7 +3,7 @@ package dev.eoslint.analyzer.dialect.effect.guard;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.State;
-import dev.eoslint.analyzer.engine.typestate.Typestate;
+import dev.eoslint.analyzer.engine.typestate.PathFact;
 import dev.eoslint.analyzer.facts.CallMeanings.Place;
 import dev.eoslint.analyzer.model.FailureDomain;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -28,7 +29,7 @@ public final class GuardLedger {
   private record Entry(Write write, List<Guard> guards) {}
 
   /** An insert on this path that fails for a retry, and so stops all that follows. */
-  private record Barrier(IdempotencyEvidence evidence) implements Typestate {}
+  private record Barrier(IdempotencyEvidence evidence) implements PathFact {}
 
   private final Map<Check, Set<Entry>> writesAfter = new HashMap<>();
   private final Set<Optional<String>> changedInPlace = new HashSet<>();
@@ -121,13 +122,17 @@ public final class GuardLedger {
             : Optional.empty();
     Site site = effect.site();
     Frame frame = effect.frame();
+    // The evidence is asked for many times, and this part of it walks the code of all callers.
+    Map<Check, Boolean> known = new HashMap<>();
+    Predicate<Check> optional =
+        check -> known.computeIfAbsent(check, it -> canSkip(it, site, frame));
     return () -> {
       Set<IdempotencyEvidence> evidence = new LinkedHashSet<>(barriers);
       unit.map(rolledBackBy::get).ifPresent(evidence::add);
       guards.forEach(
           guard ->
               evidence(guard)
-                  .map(found -> covering(found, guard.check(), site, frame))
+                  .map(found -> covering(found, guard.check(), optional))
                   .ifPresent(evidence::add));
       return List.copyOf(evidence);
     };
@@ -174,8 +179,7 @@ public final class GuardLedger {
    * way to an effect.
    */
   private IdempotencyEvidence covering(
-      IdempotencyEvidence found, Check check, Site effect, Frame atEffect) {
-    Frame atCheck = frames.get(new Place(check.site(), check.path()));
+      IdempotencyEvidence found, Check check, Predicate<Check> optional) {
     if (!found.accepted()) {
       return found;
     } else if (releases.isLock(check)) {
@@ -187,9 +191,14 @@ public final class GuardLedger {
       return rejected(
           found, "'%s' checks for a mark that a rollback callback removes".formatted(check.call()));
     }
-    return atCheck != null && OptionalBranches.canSkip(check.site(), atCheck, effect, atEffect)
+    return optional.test(check)
         ? rejected(found, "'%s' checks for a duplicate on one branch only".formatted(check.call()))
         : found;
+  }
+
+  private boolean canSkip(Check check, Site effect, Frame atEffect) {
+    Frame atCheck = frames.get(new Place(check.site(), check.path()));
+    return atCheck != null && OptionalBranches.canSkip(check.site(), atCheck, effect, atEffect);
   }
 
   private static IdempotencyEvidence rejected(IdempotencyEvidence check, String flaw) {

@@ -3,14 +3,14 @@ package dev.eoslint.analyzer.dialect.effect.guard;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.engine.state.State;
-import dev.eoslint.analyzer.engine.typestate.Typestate;
+import dev.eoslint.analyzer.engine.typestate.PathFact;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import java.util.List;
 
 /** Recognizes delete-then-insert, where a retry removes the rows of the first attempt. */
 public final class Replacements {
 
-  private record Deletion(Store store, IdempotencyEvidence evidence) implements Typestate {}
+  private record Deletion(Store store, IdempotencyEvidence evidence) implements PathFact {}
 
   private Replacements() {}
 

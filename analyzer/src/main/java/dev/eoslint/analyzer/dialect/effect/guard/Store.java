@@ -1,9 +1,9 @@
 package dev.eoslint.analyzer.dialect.effect.guard;
 
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.FailureDomain;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -30,9 +30,14 @@ public record Store(Optional<FailureDomain> domain, List<String> names) {
 
   /** Returns whether the two have a name in common, whatever its naming convention. */
   public boolean is(Store other) {
-    return names.stream()
-        .map(Store::normalised)
-        .anyMatch(name -> other.names.stream().map(Store::normalised).anyMatch(name::equals));
+    for (String name : names) {
+      for (String another : other.names) {
+        if (name.equals(another) || normalised(name).equals(normalised(another))) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   boolean isRelational() {
@@ -45,6 +50,7 @@ public record Store(Optional<FailureDomain> domain, List<String> names) {
   }
 
   static String normalised(String name) {
-    return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]|s$", "");
+    return Words.joined(
+        name.endsWith("s") || name.endsWith("S") ? name.substring(0, name.length() - 1) : name);
   }
 }

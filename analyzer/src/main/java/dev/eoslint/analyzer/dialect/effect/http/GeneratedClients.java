@@ -7,7 +7,7 @@ import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.ThirdPartySemantics;
-import dev.eoslint.analyzer.engine.typestate.Typestate;
+import dev.eoslint.analyzer.engine.typestate.PathFact;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
@@ -25,7 +25,7 @@ import java.util.Optional;
 public final class GeneratedClients implements ThirdPartySemantics {
 
   /** A search on this path for a kind of thing, which may keep the code from creating it twice. */
-  private record Asked(String client, String thing) implements Typestate {}
+  private record Asked(String client, String thing) implements PathFact {}
 
   private final InterfaceClients clients;
   private final GeneratedOperations generated = new GeneratedOperations();

@@ -19,18 +19,20 @@ public final class IdempotencyNames {
 
   /** Returns whether a header of this name lets the receiver recognise a repetition. */
   public static boolean isKeyHeader(String name) {
-    String plain = plain(name);
+    String plain = Words.joined(name);
     return Guess.IDEMPOTENCY_NAME.matches(plain) || Guess.KEY_HEADER.matches(plain);
   }
 
   /** As {@link #isKeyHeader}, without the request ids that interceptors add for tracing. */
   public static boolean isExplicitKeyHeader(String name) {
-    return isKeyHeader(name) && !isPrecondition(name) && !Guess.TRACING_HEADER.matches(plain(name));
+    return isKeyHeader(name)
+        && !isPrecondition(name)
+        && !Guess.TRACING_HEADER.matches(Words.joined(name));
   }
 
   /** Returns whether a field of a request body with this name does so. */
   public static boolean isKeyField(String name) {
-    String plain = plain(name);
+    String plain = Words.joined(name);
     return Guess.IDEMPOTENCY_NAME.matches(plain) || Guess.KEY_FIELD.matches(plain);
   }
 
@@ -69,7 +71,7 @@ public final class IdempotencyNames {
 
   /** Returns whether a method makes, gets or takes a key, as {@code setIdempotencyKey} does. */
   public static boolean handlesKey(String method) {
-    return Guess.KEY_METHOD.matches(plain(method));
+    return Guess.KEY_METHOD.matches(Words.joined(method));
   }
 
   /** Returns whether the value of such a field comes right after {@code text}. */
@@ -80,7 +82,7 @@ public final class IdempotencyNames {
 
   /** Returns whether the header makes a request conditional, whatever its value. */
   public static boolean isPrecondition(String header) {
-    return PRECONDITIONS.contains(plain(header));
+    return PRECONDITIONS.contains(Words.joined(header));
   }
 
   /** Returns whether a table, class, method or key of this name seems to list processed records. */
@@ -106,15 +108,11 @@ public final class IdempotencyNames {
    * optimistic locking is.
    */
   public static boolean isBookkeeping(String field) {
-    return Guess.LOCKING_FIELD.matches(plain(field));
+    return Guess.LOCKING_FIELD.matches(Words.joined(field));
   }
 
   /** Returns whether a query condition or finder name selects rows by how far they have got. */
   public static boolean isStatus(String condition) {
     return Guess.STATUS_CONDITION.matches(Words.inSnakeCase(condition));
-  }
-
-  private static String plain(String name) {
-    return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
   }
 }

@@ -1,6 +1,6 @@
 package dev.eoslint.analyzer.dialect.effect.origin;
 
-import dev.eoslint.analyzer.engine.typestate.Typestate;
+import dev.eoslint.analyzer.engine.typestate.PathFact;
 
 /** A fact that labels the answer of a query, or what is computed from one. */
-public interface StoredRead extends Typestate {}
+public interface StoredRead extends PathFact {}

@@ -9,7 +9,7 @@ import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.State;
-import dev.eoslint.analyzer.engine.typestate.Typestate;
+import dev.eoslint.analyzer.engine.typestate.PathFact;
 import dev.eoslint.analyzer.ir.AnnotationMembers;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Effect;
@@ -27,13 +27,13 @@ import java.util.Set;
 /** Finds new entities that JPA inserts because they are added to a list of a loaded entity. */
 final class CascadedChildren {
   /** A list that the code has searched or emptied, so that it may hold no copy. */
-  private record Inspected(Check list) implements Typestate {}
+  private record Inspected(Check list) implements PathFact {}
 
   /** A save on this path. */
-  private record Saved(Store table) implements Typestate {}
+  private record Saved(Store table) implements PathFact {}
 
   /** A child that was added on this path. */
-  private record Added(Site site, List<CallStep> path) implements Typestate {}
+  private record Added(Site site, List<CallStep> path) implements PathFact {}
 
   private final EntityMappings mappings;
   private final EffectReporter reporter;

@@ -8,7 +8,7 @@ import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.engine.state.State;
-import dev.eoslint.analyzer.engine.typestate.Typestate;
+import dev.eoslint.analyzer.engine.typestate.PathFact;
 import dev.eoslint.analyzer.facts.CallMeanings.Place;
 import dev.eoslint.analyzer.facts.CallMeanings.UnsavedChange;
 import dev.eoslint.analyzer.facts.TransactionBoundary;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /** Finds changes of JPA entities that a repository has loaded outside the current transaction. */
 final class DetachedEntities {
   /** The query of a changed entity. */
-  private record Changed(Place query, TypeSymbol entity) implements Typestate {}
+  private record Changed(Place query, TypeSymbol entity) implements PathFact {}
 
   private final Set<Place> withoutTransaction = new HashSet<>();
   private final Map<Place, Frame.EnclosingScope> outermostTransactions = new HashMap<>();

@@ -4,7 +4,7 @@ import dev.eoslint.analyzer.dialect.effect.guard.Check;
 import dev.eoslint.analyzer.dialect.effect.guard.Checks;
 import dev.eoslint.analyzer.dialect.effect.guard.GuardLedger;
 import dev.eoslint.analyzer.engine.spi.Invocation;
-import dev.eoslint.analyzer.engine.typestate.Typestate;
+import dev.eoslint.analyzer.engine.typestate.PathFact;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -16,7 +16,7 @@ import java.util.Map;
 /** Follows the collections in loaded entities, which change in place and without an assignment. */
 final class EmbeddedLists {
   /** A list that the code has searched or emptied, so that it may hold no copy. */
-  private record Inspected(Check list) implements Typestate {}
+  private record Inspected(Check list) implements PathFact {}
 
   private final GuardLedger ledger;
 

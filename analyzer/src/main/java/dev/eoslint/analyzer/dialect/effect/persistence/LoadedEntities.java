@@ -19,7 +19,7 @@ import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.State;
-import dev.eoslint.analyzer.engine.typestate.Typestate;
+import dev.eoslint.analyzer.engine.typestate.PathFact;
 import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -42,7 +42,7 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
       Set.of("java.math.BigDecimal", "java.math.BigInteger", "java.lang.Math");
 
   /** A read-modify-write of a field that the database has yet to see. */
-  private record Modified(Check column) implements Typestate {}
+  private record Modified(Check column) implements PathFact {}
 
   private final EntityMappings mappings;
   private final EffectReporter reporter;

@@ -10,7 +10,7 @@ import dev.eoslint.analyzer.engine.domain.AbstractValue.Opaque;
 import dev.eoslint.analyzer.engine.spi.FlowTracker;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.State;
-import dev.eoslint.analyzer.engine.typestate.Typestate;
+import dev.eoslint.analyzer.engine.typestate.PathFact;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -25,7 +25,7 @@ record PlainObjects(EntityMappings mappings) implements FlowTracker {
 
   /** A field that, on some path, was cleared or set to a value that is new in each attempt. */
   private record Replaced(AbstractValue owner, String field, AbstractValue value, Site site)
-      implements Typestate {}
+      implements PathFact {}
 
   /** Returns such a value of a field of {@code owner}. */
   static Optional<AbstractValue> replacement(AbstractValue owner, String field, State state) {

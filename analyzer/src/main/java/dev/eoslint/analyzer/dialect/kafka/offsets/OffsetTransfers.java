@@ -203,7 +203,7 @@ public record OffsetTransfers(FactCollector facts) {
       InTransaction transaction, AbstractValue group, Invocation invocation) {
     State state = invocation.state();
     Set<Integer> sources = Sources.ofAll(invocation.argument(0).stream().toList(), state);
-    Set<Integer> polled = state.protocol().idsOf(ConsumerTypestate.Polled.class::isInstance);
+    Set<Integer> polled = state.protocol().idsOf(ConsumerTypestate.Polled.class);
     List<Integer> found = polled.stream().filter(sources::contains).toList();
     return found.isEmpty()
         ? polled.stream()

@@ -20,7 +20,7 @@ public final class LibraryHooks {
 
   /** Says that code which is not run gets {@code value}. */
   public static void handedOver(AbstractValue value, State state) {
-    if (state.protocol().isAny(Typestate::isOfClient)
+    if (state.protocol().hasClient()
         && state.objects(value, Instance.class).stream().anyMatch(it -> isHook(it.type()))) {
       Sources.kept(value, state).forEach(id -> state.changeStatuses(id, Typestate::afterUnseenUse));
     }

@@ -94,7 +94,7 @@ public record ProducerCreation(FactCollector facts) {
    */
   private static Optional<Integer> memoized(LibraryObject made, Invocation creation) {
     State state = creation.state();
-    return state.protocol().idsOf(ProducerTypestate.class::isInstance).stream()
+    return state.protocol().idsOf(ProducerTypestate.class).stream()
         .filter(id -> state.object(id, LibraryObject.class).filter(made::isMadeLike).isPresent())
         .filter(id -> state.isReferenced(id))
         .filter(

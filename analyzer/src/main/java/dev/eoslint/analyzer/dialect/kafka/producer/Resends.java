@@ -17,6 +17,9 @@ import java.util.Optional;
 /** Follows records that are sent with one producer, and with another one after a failure. */
 public final class Resends {
 
+  /** A resend follows its failure closely, and each record that is kept makes every join slower. */
+  private static final int MOST_RECORDS = 6;
+
   private final FactCollector facts;
   private boolean followsAny;
 
@@ -52,6 +55,10 @@ public final class Resends {
       }
     }
     followsAny = true;
+    List<Integer> earlier = List.copyOf(state.protocol().idsOf(SentRecord.class));
+    earlier
+        .subList(0, Math.max(0, earlier.size() - MOST_RECORDS))
+        .forEach(state.protocol()::remove);
     state.setStatus(records.get(0), SentRecord.by(producer, invocation.site()));
   }
 

@@ -10,11 +10,17 @@ import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.source.Deferred;
 import dev.eoslint.analyzer.symbols.ConstantTexts;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /** Finds conditions that test for a transactional id, directly or through a flag or a helper. */
@@ -22,6 +28,10 @@ final class IdGuards {
   private final TypeSymbol owner;
   private final TypeDeclaration type;
   private final Set<String> followed = new HashSet<>();
+
+  /** What the class assigns to each variable, collected in one walk. */
+  private final Deferred<Map<String, List<Expression>>> values =
+      new Deferred<>(this::assignedValues);
 
   private IdGuards(TypeSymbol owner) {
     this.owner = owner;
@@ -88,12 +98,19 @@ final class IdGuards {
   }
 
   private Stream<Expression> valuesOf(String name) {
-    return Stream.concat(
-        Stream.concat(type.fields().stream(), TreeWalk.find(Variable.class, type))
-            .filter(variable -> variable.name().equals(name))
-            .flatMap(variable -> variable.initialiser().stream()),
-        TreeWalk.find(Expression.Assignment.class, type)
-            .filter(it -> it.target().variableName().filter(name::equals).isPresent())
-            .map(Expression.Assignment::value));
+    return values.get().getOrDefault(name, List.of()).stream();
+  }
+
+  private Map<String, List<Expression>> assignedValues() {
+    Map<String, List<Expression>> all = new HashMap<>();
+    BiConsumer<String, Expression> add =
+        (name, value) -> all.computeIfAbsent(name, first -> new ArrayList<>()).add(value);
+    Stream.concat(type.fields().stream(), TreeWalk.find(Variable.class, type))
+        .forEach(
+            variable ->
+                variable.initialiser().ifPresent(value -> add.accept(variable.name(), value)));
+    TreeWalk.find(Expression.Assignment.class, type)
+        .forEach(it -> it.target().variableName().ifPresent(name -> add.accept(name, it.value())));
+    return all;
   }
 }

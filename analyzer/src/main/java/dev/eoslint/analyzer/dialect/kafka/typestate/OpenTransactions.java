@@ -20,7 +20,7 @@ public final class OpenTransactions {
 
   /** Returns the transactions that are open for certain where {@code frame} runs. */
   public static List<InTransaction> around(State state, Frame frame) {
-    return state.protocol().idsOf(InTransaction.class::isInstance).stream()
+    return state.protocol().idsOf(InTransaction.class).stream()
         .flatMap(producer -> of(producer, state).stream())
         .filter(transaction -> transaction.detachments() == frame.detachments())
         .toList();
@@ -32,7 +32,7 @@ public final class OpenTransactions {
    * off on those.
    */
   public static List<InTransaction> presumedAround(State state, Frame frame) {
-    return state.protocol().idsOf(InTransaction.class::isInstance).stream()
+    return state.protocol().idsOf(InTransaction.class).stream()
         .flatMap(producer -> presumedOf(producer, state).stream())
         .filter(transaction -> transaction.detachments() == frame.detachments())
         .toList();
@@ -65,7 +65,7 @@ public final class OpenTransactions {
 
   /** Returns whether some transaction may be open here. */
   public static boolean mayBeOpen(State state) {
-    return state.protocol().isAny(InTransaction.class::isInstance);
+    return state.protocol().has(InTransaction.class);
   }
 
   /** Returns {@code action} with the calls that lead to it from the begin of the transaction. */
