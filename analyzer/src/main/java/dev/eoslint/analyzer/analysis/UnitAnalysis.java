@@ -101,6 +101,7 @@ final class UnitAnalysis {
             versions,
             workspace.classPathOf(unit),
             inputs.demand(),
+            workspace.progress(),
             facts);
     // As in Spring, the conditions of a class are decided before it adds its property sources.
     this.configurations = withoutJars.with(Dialects.jarClasses(initial));

@@ -64,10 +64,17 @@ public final class ModelChecker {
    * calls.
    */
   public static Result check(Program program) {
-    ScenarioRunner first = new ScenarioRunner(program, commitsEachCall(program));
+    return check(program, () -> {});
+  }
+
+  /**
+   * Like {@link #check(Program)}; {@code checkpoint} precedes each run, and may throw to cancel.
+   */
+  public static Result check(Program program, Runnable checkpoint) {
+    ScenarioRunner first = new ScenarioRunner(program, commitsEachCall(program), checkpoint);
     Result result = new ModelChecker(first, SMALLEST_CLASS).search();
     return first.needsMoreCalls()
-        ? new ModelChecker(new ScenarioRunner(program, false), SMALLEST_CLASS).search()
+        ? new ModelChecker(new ScenarioRunner(program, false, checkpoint), SMALLEST_CLASS).search()
         : result;
   }
 

@@ -36,6 +36,7 @@ final class ScenarioRunner {
   private static final long CHEAP = 100_000;
 
   private final Program program;
+  private final Runnable checkpoint;
   private final Map<Scenario, Run> runs = new HashMap<>();
   private final Map<Scenario, Outcomes> outcomes = new HashMap<>();
   private final Map<BranchChoices, Expectation> expectations = new HashMap<>();
@@ -55,6 +56,11 @@ final class ScenarioRunner {
    * @param oneCall whether to give a listener only the records of one call
    */
   ScenarioRunner(Program program, boolean oneCall) {
+    this(program, oneCall, () -> {});
+  }
+
+  ScenarioRunner(Program program, boolean oneCall, Runnable checkpoint) {
+    this.checkpoint = checkpoint;
     this.program = program;
     this.oneCall = oneCall;
     Input first = program.container().isEmpty() ? Input.FULL : Input.SINGLE;
@@ -119,6 +125,7 @@ final class ScenarioRunner {
   }
 
   Run run(Scenario scenario) {
+    checkpoint.run();
     return runs.computeIfAbsent(
         scenario,
         given -> {

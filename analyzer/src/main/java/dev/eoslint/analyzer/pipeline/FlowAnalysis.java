@@ -34,6 +34,8 @@ import dev.eoslint.analyzer.pipeline.search.SearchGrounds;
 import dev.eoslint.analyzer.pipeline.suspect.ShareLoops;
 import dev.eoslint.analyzer.pipeline.suspect.Suspects;
 import dev.eoslint.analyzer.pipeline.suspect.TrustedResults;
+import dev.eoslint.analyzer.source.Progress;
+import dev.eoslint.analyzer.source.RunCancelled;
 import dev.eoslint.analyzer.source.Workers;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -50,7 +52,12 @@ import java.util.stream.Stream;
  * which losses to report, and collects the evidence for each pipeline's verdict on its delivery
  * guarantee.
  */
-record FlowAnalysis(FactCollector facts, CallDefaults defaults, ClassPathHint hint, Demand demand) {
+record FlowAnalysis(
+    FactCollector facts,
+    CallDefaults defaults,
+    ClassPathHint hint,
+    Demand demand,
+    Progress progress) {
 
   void run() {
     Ownership ownership = new Ownership(facts);
@@ -86,7 +93,7 @@ record FlowAnalysis(FactCollector facts, CallDefaults defaults, ClassPathHint hi
       code.trace().givenUp().map(FlowFacts::givenUp).ifPresent(code.flow()::note);
       guarded(code, () -> searches.add(prepare(code, skipped)));
     }
-    List<Supplier<List<Result>>> results = Workers.map(searches, 1, FlowAnalysis::outcomeOf);
+    List<Supplier<List<Result>>> results = Workers.map(searches, 1, this::outcomeOf);
     for (int index = 0; index < searches.size(); index++) {
       PreparedSearch search = searches.get(index);
       Supplier<List<Result>> result = results.get(index);
@@ -155,9 +162,9 @@ record FlowAnalysis(FactCollector facts, CallDefaults defaults, ClassPathHint hi
   }
 
   /** Runs a search. Its fault is thrown only when the result is read, on the thread of the unit. */
-  private static Supplier<List<Result>> outcomeOf(PreparedSearch search) {
+  private Supplier<List<Result>> outcomeOf(PreparedSearch search) {
     try {
-      List<Result> results = search.run();
+      List<Result> results = search.run(progress);
       return () -> results;
     } catch (RuntimeException fault) {
       return () -> {
@@ -168,8 +175,11 @@ record FlowAnalysis(FactCollector facts, CallDefaults defaults, ClassPathHint hi
 
   /** A fault in one flow leaves the other flows and the findings of the unit as they are. */
   private void guarded(FlowCode code, Runnable step) {
+    progress.checkCancelled();
     try {
       step.run();
+    } catch (RunCancelled cancelled) {
+      throw cancelled;
     } catch (RuntimeException fault) {
       facts.addGap(
           new CoverageGap(
@@ -182,7 +192,7 @@ record FlowAnalysis(FactCollector facts, CallDefaults defaults, ClassPathHint hi
 
   private void complete(
       PreparedSearch prepared, List<FlowCode> flows, List<Result> results, HazardGrounds hazards) {
-    Search search = Search.of(prepared, results, hazards);
+    Search search = Search.of(prepared, results, hazards, progress);
     FlowCode code = prepared.code();
     FlowFact flow = code.flow();
     if (!prepared.skipped()) {

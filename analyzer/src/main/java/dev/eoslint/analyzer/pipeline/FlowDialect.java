@@ -83,7 +83,9 @@ public final class FlowDialect implements Dialect {
 
       @Override
       public void conclude() {
-        new FlowAnalysis(facts, defaults, new ClassPathHint(module), module.demand()).run();
+        new FlowAnalysis(
+                facts, defaults, new ClassPathHint(module), module.demand(), module.progress())
+            .run();
       }
     };
   }

@@ -22,7 +22,7 @@ public interface Progress {
   /** Ends the run with a {@link CancellationException} if it {@link #isCancelled}. */
   default void checkCancelled() {
     if (isCancelled()) {
-      throw new CancellationException();
+      throw new RunCancelled();
     }
   }
 }

@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.model.KafkaVersions;
 import dev.eoslint.analyzer.project.AnalysisUnit;
 import dev.eoslint.analyzer.project.ModuleDependencies;
 import dev.eoslint.analyzer.project.Modules;
+import dev.eoslint.analyzer.source.Progress;
 import dev.eoslint.analyzer.symbols.JavaProject;
 
 /**
@@ -25,6 +26,7 @@ import dev.eoslint.analyzer.symbols.JavaProject;
  * @param classPath the jars that the application runs with; what is read of them is in {@code
  *     project}
  * @param demand which flows to search
+ * @param progress can cancel the search
  * @param facts collects what the dialects find
  */
 public record ModuleContext(
@@ -37,12 +39,14 @@ public record ModuleContext(
     KafkaVersions versions,
     ClassPath classPath,
     Demand demand,
+    Progress progress,
     FactCollector facts) {
 
   /** Returns this context with another view of the configuration. */
   public ModuleContext with(Configurations other) {
     return new ModuleContext(
-        unit, project, other, modules, constants, keys, versions, classPath, demand, facts);
+        unit, project, other, modules, constants, keys, versions, classPath, demand, progress,
+        facts);
   }
 
   /** Returns the dependencies of the module under analysis. */

@@ -11,6 +11,7 @@ import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.Progress;
+import dev.eoslint.analyzer.source.RunCancelled;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.ArrayList;
@@ -103,6 +104,8 @@ final class EntryPointRunner {
     progress.checkCancelled();
     try {
       execution.run();
+    } catch (RunCancelled cancelled) {
+      throw cancelled;
     } catch (RuntimeException | StackOverflowError fault) {
       faults.add(
           Notice.ofFault(

@@ -49,11 +49,14 @@ public final class Interpreter {
 
   private static final int THOROUGH_STEPS = 20_000;
 
+  private static final int STEPS_PER_CHECKPOINT = 256;
+
   private final JavaProject project;
   private final EntryPointRunner roots;
   private final CompositeSemantics semantics;
   private final FrameworkModel framework;
   private final Budget budget = new Budget();
+  private final Progress progress;
   private final Recorder recorder = new Recorder();
   private final Statements statements = new Statements(this);
   private final Switches switches = new Switches(this);
@@ -100,7 +103,7 @@ public final class Interpreter {
    * @param callers the methods that are never pruned
    * @param semantics what libraries do, in the order in which they are asked
    * @param framework what frameworks do around the code
-   * @param progress can cancel the run between entry points
+   * @param progress can cancel the run between steps
    */
   public Interpreter(
       JavaProject project,
@@ -109,6 +112,7 @@ public final class Interpreter {
       FrameworkModel framework,
       Progress progress) {
     this.project = project;
+    this.progress = progress;
     this.roots = new EntryPointRunner(this, progress);
     this.relevance = new Relevance(callers, semantics);
     this.pruning = new CallPruning(budget, relevance);
@@ -241,6 +245,9 @@ public final class Interpreter {
 
   /** Takes a step. Without one the path ends, so that nothing is concluded from a skipped part. */
   boolean takeStep(ExecutionContext at) {
+    if (budget.taken() % STEPS_PER_CHECKPOINT == STEPS_PER_CHECKPOINT - 1) {
+      progress.checkCancelled();
+    }
     boolean taken = budget.take();
     if (!taken) {
       at.state().markUnreachable();

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.checker.ModelChecker;
 import dev.eoslint.analyzer.checker.Result;
 import dev.eoslint.analyzer.pipeline.program.FlowCode;
 import dev.eoslint.analyzer.pipeline.program.Programs;
+import dev.eoslint.analyzer.source.Progress;
 import java.util.List;
 
 /**
@@ -26,7 +27,9 @@ public record PreparedSearch(
   }
 
   /** Runs the checker, and returns a result for each program. */
-  public List<Result> run() {
-    return programs.stream().map(each -> ModelChecker.check(each.program())).toList();
+  public List<Result> run(Progress progress) {
+    return programs.stream()
+        .map(each -> ModelChecker.check(each.program(), progress::checkCancelled))
+        .toList();
   }
 }

@@ -14,6 +14,7 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.pipeline.program.Accesses;
 import dev.eoslint.analyzer.pipeline.program.FlowCode;
 import dev.eoslint.analyzer.pipeline.program.Programs;
+import dev.eoslint.analyzer.source.Progress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -99,13 +100,14 @@ public final class Search {
             .toList();
   }
 
-  public static Search of(PreparedSearch prepared, List<Result> results, HazardGrounds hazards) {
+  public static Search of(
+      PreparedSearch prepared, List<Result> results, HazardGrounds hazards, Progress progress) {
     Search whole = new Search(prepared, results, hazards);
     return whole.polls() || prepared.skipped()
         ? whole
         : Programs.ofLoopAlone(prepared.code())
             .map(plan -> PreparedSearch.of(prepared.code(), List.of(plan)))
-            .map(alone -> new Search(alone, alone.run(), hazards))
+            .map(alone -> new Search(alone, alone.run(progress), hazards))
             .filter(Search::polls)
             .orElse(whole);
   }
