@@ -65,6 +65,7 @@ final class LintRun {
   private final RuleCatalogue catalogue;
   private final Linter.ReadingStep reading;
   private final LintRequest request;
+  private final Predicate<Path> focus;
   private final Selection selection;
   private final LintSettings settings;
   private final List<RuleDescription> active;
@@ -79,11 +80,13 @@ final class LintRun {
       Map<String, Rule> rules,
       RuleCatalogue catalogue,
       Linter.ReadingStep reading,
-      LintRequest request) {
+      LintRequest request,
+      Predicate<Path> focus) {
     this.rules = rules;
     this.catalogue = catalogue;
     this.reading = reading;
     this.request = request;
+    this.focus = focus;
     this.selection = new Selection(request);
     this.settings = SettingsFile.relativeTo(request.root(), request.settings());
     this.active = catalogue.active(settings);
@@ -128,7 +131,7 @@ final class LintRun {
     ReadApplication read =
         reading.read(
             project,
-            reported,
+            reported.stream().filter(file -> focus.test(file.location())).toList(),
             settings,
             new ReadOptions(
                 settings.kafkaVersion(),

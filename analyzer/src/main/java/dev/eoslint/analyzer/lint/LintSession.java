@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.lint;
 import dev.eoslint.analyzer.analysis.AnalysisCache;
 import dev.eoslint.analyzer.dialect.effect.catalogue.DeclaredClient;
 import dev.eoslint.analyzer.lint.peer.PeerFiles;
+import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.project.Project;
 import dev.eoslint.analyzer.project.ProjectReader;
 import dev.eoslint.analyzer.source.DeepStack;
@@ -16,8 +17,9 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LintSession {
 
-  private final Function<LintRequest, LintRun> runs;
+  private final BiFunction<LintRequest, Predicate<Path>, LintRun> runs;
   private final Set<Path> changed = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean resetWanted = new AtomicBoolean();
   private @Nullable Memory memory;
@@ -50,7 +52,7 @@ public final class LintSession {
     }
   }
 
-  LintSession(Function<LintRequest, LintRun> runs) {
+  LintSession(BiFunction<LintRequest, Predicate<Path>, LintRun> runs) {
     this.runs = runs;
   }
 
@@ -61,14 +63,19 @@ public final class LintSession {
    * @throws CancellationException if it answers yes; the modules that were finished are kept
    */
   public LintResult lint(LintRequest request, BooleanSupplier cancelled) {
-    return lint(
-        request,
-        new Progress() {
-          @Override
-          public boolean isCancelled() {
-            return cancelled.getAsBoolean();
-          }
-        });
+    return lint(request, until(cancelled));
+  }
+
+  /**
+   * Analyzes only the modules that the findings in some files depend on, so the findings of other
+   * modules may be missing or wrong. Unlike a request with fewer inputs, it shares the files that
+   * were read and parsed with the runs over the whole project. The result is not cut at the minimum
+   * severity, as a comparison with a baseline needs it.
+   */
+  @Internal
+  public LintResult lintAround(
+      Predicate<Path> files, LintRequest request, BooleanSupplier cancelled) {
+    return run(request, files, until(cancelled));
   }
 
   /** Lints like {@link Linter#lint(LintRequest, Progress)}. */
@@ -78,8 +85,22 @@ public final class LintSession {
   }
 
   /** Also returns the findings below the minimum severity that the run has met on its way. */
-  synchronized LintResult lintUnfiltered(LintRequest request, Progress progress) {
-    LintRun run = runs.apply(request);
+  LintResult lintUnfiltered(LintRequest request, Progress progress) {
+    return run(request, file -> true, progress);
+  }
+
+  private static Progress until(BooleanSupplier cancelled) {
+    return new Progress() {
+      @Override
+      public boolean isCancelled() {
+        return cancelled.getAsBoolean();
+      }
+    };
+  }
+
+  private synchronized LintResult run(
+      LintRequest request, Predicate<Path> focus, Progress progress) {
+    LintRun run = runs.apply(request, focus);
     peers = run.readPeers(peers);
     Memory current = memoryFor(run.scope(), request.settings().clients());
     return DeepStack.call(

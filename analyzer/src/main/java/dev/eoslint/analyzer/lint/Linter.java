@@ -118,7 +118,8 @@ public final class Linter {
 
   /** Returns a session, which reuses its earlier runs where an edit does not affect them. */
   public LintSession openSession() {
-    return new LintSession(request -> new LintRun(rules, catalogue, reading, request));
+    return new LintSession(
+        (request, focus) -> new LintRun(rules, catalogue, reading, request, focus));
   }
 
   /**

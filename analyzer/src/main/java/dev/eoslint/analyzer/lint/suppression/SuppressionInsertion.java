@@ -30,15 +30,22 @@ public record SuppressionInsertion(int line, String beforeReason, String afterRe
    * @return empty if the language has no suppressions, or no line can take one
    */
   public static Optional<SuppressionInsertion> of(Finding finding, SourceText text) {
-    int own = finding.site().startLine();
+    return of(finding.rule(), finding.site().startLine(), text);
+  }
+
+  /**
+   * Like {@link #of(Finding, SourceText)}, for a finding that starts on the 1-based line {@code
+   * own}.
+   */
+  public static Optional<SuppressionInsertion> of(String rule, int own, SourceText text) {
     return FileKind.of(text.path())
         .flatMap(
             kind ->
                 IntStream.iterate(own, line -> line >= 1, line -> line - 1)
                     .limit(hasMultiLineEntries(kind) ? MAXIMUM_LINES_ABOVE : 1)
-                    .mapToObj(line -> above(line, finding.rule(), kind, text))
+                    .mapToObj(line -> above(line, rule, kind, text))
                     .flatMap(Optional::stream)
-                    .filter(insertion -> insertion.suppresses(finding, kind, text))
+                    .filter(insertion -> insertion.suppresses(own, kind, text))
                     .findFirst());
   }
 
@@ -84,8 +91,8 @@ public record SuppressionInsertion(int line, String beforeReason, String afterRe
   }
 
   /** The comment goes above the finding, so it has to reach the line after the finding's. */
-  private boolean suppresses(Finding finding, FileKind kind, SourceText text) {
-    int moved = finding.site().startLine() + 1;
+  private boolean suppresses(int own, FileKind kind, SourceText text) {
+    int moved = own + 1;
     return SuppressionReader.in(kind, applyTo(text, "reason")).stream()
         .filter(suppression -> suppression.site().startLine() == line)
         .map(Suppression::scope)

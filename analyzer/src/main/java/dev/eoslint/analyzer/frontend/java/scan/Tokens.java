@@ -141,6 +141,11 @@ public final class Tokens {
     return comments;
   }
 
+  /** Returns whether each comment and literal has its end. */
+  public boolean areClosed() {
+    return unclosed.isEmpty();
+  }
+
   /** Returns the first comment or literal that has no end. */
   Optional<Imbalance> unclosed() {
     return unclosed;
