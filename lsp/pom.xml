@@ -19,6 +19,10 @@
       <artifactId>eoslint-analyzer</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.eoslint</groupId>
+      <artifactId>eoslint-reports</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.eclipse.lsp4j</groupId>
       <artifactId>org.eclipse.lsp4j</artifactId>
     </dependency>

@@ -100,7 +100,7 @@ final class CommandRun {
       case "check" -> new CheckCommand(linter, surroundings, ownJars);
       case "explain" -> new ExplainCommand(linter, surroundings);
       case "fix" -> new FixCommand(linter, surroundings);
-      case "lsp" -> new LspCommand(linter, surroundings);
+      case "lsp" -> new LspCommand(linter, surroundings, ownJars);
       case "map" -> new MapCommand(linter, surroundings);
       case "rules" -> new RulesCommand(linter, surroundings);
       case "settings-schema" -> new SchemaCommand(linter, surroundings);

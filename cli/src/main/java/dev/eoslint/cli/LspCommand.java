@@ -2,12 +2,15 @@ package dev.eoslint.cli;
 
 import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.lsp.Server;
+import dev.eoslint.reports.cache.ResultCache;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
 import org.apache.commons.cli.Option;
 
 /** Runs the language server. */
-record LspCommand(Supplier<Linter> linter, Surroundings surroundings) implements Command {
+record LspCommand(Supplier<Linter> linter, Surroundings surroundings, List<Path> ownJars)
+    implements Command {
 
   private static final Option STDIO =
       Usage.flag("stdio", "Has no effect; some editors pass it to every server.");
@@ -26,7 +29,13 @@ record LspCommand(Supplier<Linter> linter, Surroundings surroundings) implements
   @Override
   public ExitCode run(Arguments arguments) throws UsageException {
     arguments.requireParameters();
-    return Server.serve(linter.get(), ToolVersion.number(), surroundings.in(), surroundings.out())
+    ResultCache cache =
+        surroundings
+            .cacheFolder()
+            .map(folder -> ResultCache.in(folder, ownJars))
+            .orElse(ResultCache.OFF);
+    return Server.serve(
+            linter.get(), cache, ToolVersion.number(), surroundings.in(), surroundings.out())
         ? ExitCode.CLEAN
         : ExitCode.NO_SHUTDOWN;
   }

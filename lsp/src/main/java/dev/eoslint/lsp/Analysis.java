@@ -2,8 +2,10 @@ package dev.eoslint.lsp;
 
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSettings;
+import dev.eoslint.analyzer.model.Counterexample;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.rule.RelatedSite;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceText;
@@ -13,35 +15,32 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.eclipse.lsp4j.Range;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * The outcome of one run over a project.
+ * The outcome of one pass over a project.
  *
  * @param revisions the texts that the sites in open documents refer to
  * @param setupErrors what is wrong with the settings file and the baseline
  */
 record Analysis(
     ProjectScope scope,
+    Pass pass,
     LintSettings settings,
     LintResult result,
     Map<Path, Revision> revisions,
     List<Notice> setupErrors) {
 
+  private static final Pattern OWN_LINE = Pattern.compile("\\blines? \\d");
+
+  boolean isFull() {
+    return pass.equals(Pass.FULL);
+  }
+
   Path pathOf(Site site) {
     return FileNames.resolve(scope.root(), site.file()).normalize();
-  }
-
-  /** Returns where a site is now, after the edits that the run has not seen. */
-  Range rangeOf(Site site) {
-    Revision revision = revisions.get(pathOf(site));
-    return revision == null ? Positions.range(site) : revision.follow(site);
-  }
-
-  /** Returns whether the run saw a file as the editor has it now. */
-  boolean isCurrent(Path file) {
-    Revision revision = revisions.get(file);
-    return revision == null || revision.equals(revision.document().current());
   }
 
   /** Returns the text that the run saw; empty if the file is not in its scope. */
@@ -50,16 +49,29 @@ record Analysis(
   }
 
   Optional<SourceFile> sourceAt(Path file) {
-    return result.sources().file(TreePath.of(scope.root(), file).toString());
+    return file.startsWith(scope.root())
+        ? result.sources().file(TreePath.of(scope.root(), file).toString())
+        : Optional.empty();
   }
 
-  List<Finding> findingsIn(Path file) {
-    return result.findings().stream().filter(each -> pathOf(each.site()).equals(file)).toList();
+  /** Returns whether a sentence may name a line of a file, which does not move with the text. */
+  boolean citesLineOf(Path file) {
+    String citation = FileNames.name(file) + ":";
+    return Stream.concat(
+                result.findings().stream().flatMap(Analysis::sentences),
+                result.coverage().gaps().stream()
+                    .flatMap(gap -> Stream.of(gap.reason(), gap.remedy())))
+            .anyMatch(sentence -> sentence.contains(citation))
+        || result.findings().stream()
+            .anyMatch(
+                each -> pathOf(each.site()).equals(file) && OWN_LINE.matcher(each.why()).find());
   }
 
-  List<Finding> findingsAt(Path file, Range range) {
-    return findingsIn(file).stream()
-        .filter(finding -> Positions.meet(rangeOf(finding.site()), range))
-        .toList();
+  private static Stream<String> sentences(Finding finding) {
+    return Stream.of(
+            Stream.of(finding.message(), finding.why(), finding.fix()),
+            finding.related().stream().map(RelatedSite::label),
+            finding.counterexample().steps().stream().map(Counterexample.Step::text))
+        .flatMap(Function.identity());
   }
 }

@@ -2,16 +2,16 @@ package dev.eoslint.lsp;
 
 import dev.eoslint.analyzer.fix.Fix;
 import dev.eoslint.analyzer.fix.TextEdit;
+import dev.eoslint.analyzer.lint.RuleCatalogue;
 import dev.eoslint.analyzer.lint.suppression.SuppressionInsertion;
-import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.source.DeepStack;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.SourceText;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.lsp4j.CodeAction;
@@ -19,6 +19,7 @@ import org.eclipse.lsp4j.CodeActionDisabled;
 import org.eclipse.lsp4j.CodeActionKind;
 import org.eclipse.lsp4j.CodeActionParams;
 import org.eclipse.lsp4j.CodeActionTriggerKind;
+import org.eclipse.lsp4j.Position;
 import org.eclipse.lsp4j.Range;
 import org.eclipse.lsp4j.WorkspaceEdit;
 
@@ -39,14 +40,21 @@ final class CodeActions {
   private final Range range;
   private final List<String> kinds;
   private final boolean automatic;
+  private final RuleCatalogue catalogue;
   private final Documents documents;
   private final WorkspaceEdits edits;
 
-  CodeActions(Path file, CodeActionParams params, Documents documents, ClientFeatures features) {
+  CodeActions(
+      Path file,
+      CodeActionParams params,
+      RuleCatalogue catalogue,
+      Documents documents,
+      ClientFeatures features) {
     this.file = file;
     this.range = params.getRange();
     this.kinds = Optional.ofNullable(params.getContext().getOnly()).orElse(List.of());
     this.automatic = params.getContext().getTriggerKind() == CodeActionTriggerKind.Automatic;
+    this.catalogue = catalogue;
     this.documents = documents;
     this.edits = new WorkspaceEdits(documents, features);
   }
@@ -57,66 +65,131 @@ final class CodeActions {
 
   /**
    * Returns whether it is worth waiting for a newer result than {@code latest}. Editors ask at
-   * every move of the cursor, and show nothing until all servers have answered.
+   * every move of the cursor and at every save, and go on only when all servers have answered.
    */
   boolean mayExist(Analyses latest) {
-    return isAskedFor(FIX_ALL)
-        || (isWanted(CodeActionKind.QuickFix)
-            && (!automatic || latest.of(file).filter(this::hasFindingInRange).isPresent()));
-  }
-
-  /** It can take further runs, which a move of the cursor is not worth. */
-  boolean wantsFixAll(Analysis analysis) {
-    return analysis.isCurrent(file)
-        && (isAskedFor(FIX_ALL) || (kinds.isEmpty() && !automatic && hasFindingInRange(analysis)));
-  }
-
-  /** Returns the fixes of the findings in the range, and then their suppressions. */
-  List<CodeAction> quickFixes(Analysis analysis) {
-    if (!isWanted(CodeActionKind.QuickFix) || !analysis.isCurrent(file)) {
-      return List.of();
-    }
-    List<Finding> findings = analysis.findingsAt(file, range);
-    return DeepStack.call(
-        () ->
-            Stream.concat(
-                    findings.stream().map(finding -> fix(finding, analysis)),
-                    findings.stream().map(finding -> suppression(finding, analysis)))
-                .flatMap(Optional::stream)
-                .toList());
+    Optional<Findings> findings = latest.of(file);
+    List<Marker> shown = findings.map(known -> known.in(file, documents)).orElse(List.of());
+    boolean unseen =
+        findings
+            .flatMap(Findings::newest)
+            .filter(last -> last.revisions().containsKey(file))
+            .isEmpty();
+    return (isAskedFor(FIX_ALL) && (unseen || !safelyFixable(shown).isEmpty()))
+        || (isWanted(CodeActionKind.QuickFix) && (!automatic || !inRange(shown).isEmpty()));
   }
 
   /**
-   * Returns the quick fixes, and an action for {@code fixAll} if the file has not changed since.
+   * The actions that are ready.
+   *
+   * @param missing the run that would give the others
    */
-  List<CodeAction> withFixAll(Analysis analysis, Optional<TextEdit> fixAll) {
-    List<CodeAction> actions = new ArrayList<>(quickFixes(analysis));
-    if (fixAll.isPresent() && analysis.isCurrent(file)) {
-      CodeAction action = new CodeAction("Apply all safe fixes of eoslint in this file");
-      action.setKind(FIX_ALL);
-      action.setEdit(edits.of(List.of(fixAll.get()), analysis));
-      actions.add(action);
-    }
-    return actions;
+  record Offer(List<CodeAction> actions, Optional<Recheck.Request> missing) {
+    static final Offer NONE = new Offer(List.of(), Optional.empty());
   }
 
-  private Optional<CodeAction> fix(Finding finding, Analysis analysis) {
-    return analysis
-        .result()
-        .fixes()
-        .of(finding)
-        .filter(
-            fix ->
-                fix.edits().stream()
-                    .allMatch(edit -> analysis.isCurrent(analysis.pathOf(edit.site()))))
+  /** Takes fixes only from the newest pass, since the code has changed after the others. */
+  Offer offer(Findings findings) {
+    Optional<Analysis> current = findings.newest().filter(this::isCurrent);
+    if (current.isEmpty()) {
+      return Offer.NONE;
+    }
+    Analysis analysis = current.get();
+    List<Marker> shown = findings.in(file, documents);
+    List<Marker> fresh =
+        shown.stream().filter(marker -> marker.isDecidedBy(analysis.pass())).toList();
+    List<Marker> toFix = wantsFixAll(shown) ? safelyFixable(shown) : List.of();
+    Optional<CodeAction> fixAll =
+        analysis
+            .textOf(file)
+            .filter(text -> toFix.stream().allMatch(marker -> marker.isDecidedBy(analysis.pass())))
+            .flatMap(
+                text ->
+                    FixAll.atOnce(
+                        text, toFix.stream().flatMap(marker -> marker.fix().stream()).toList()))
+            .flatMap(edit -> fixAll(edit, analysis));
+    List<Marker> fixable =
+        inRange(shown).stream().filter(marker -> marker.fix().isPresent()).toList();
+    boolean lacksFixAll = !toFix.isEmpty() && fixAll.isEmpty();
+    // A move of the cursor is not worth a run.
+    boolean lacksFix =
+        !automatic
+            && fixable.stream()
+                .anyMatch(marker -> !marker.isDecidedBy(analysis.pass()) || fix(marker).isEmpty());
+    Set<String> rules =
+        Stream.concat(fixable.stream(), toFix.stream())
+            .map(Marker::code)
+            .collect(Collectors.toSet());
+    return new Offer(
+        actions(fresh, shown, fixAll),
+        lacksFix || lacksFixAll
+            ? Optional.of(new Recheck.Request(findings.scope(), file, rules, !toFix.isEmpty()))
+            : Optional.empty());
+  }
+
+  /** Returns all actions, given the run that an {@link Offer} was missing. */
+  List<CodeAction> after(Recheck recheck, Findings findings) {
+    Analysis analysis = recheck.analysis();
+    return isCurrent(analysis)
+        ? actions(
+            new Diagnostics(analysis, documents).ofSources(),
+            findings.in(file, documents),
+            recheck.fixAll().flatMap(edit -> fixAll(edit, analysis)))
+        : List.of();
+  }
+
+  private List<CodeAction> actions(
+      List<Marker> toFix, List<Marker> toSuppress, Optional<CodeAction> fixAll) {
+    return DeepStack.call(
+        () ->
+            Stream.of(
+                    inRange(toFix).stream().map(this::fix),
+                    inRange(toSuppress).stream().map(this::suppression),
+                    Stream.of(fixAll))
+                .flatMap(each -> each.flatMap(Optional::stream))
+                .toList());
+  }
+
+  private boolean isCurrent(Analysis analysis) {
+    return new Places(analysis.revisions(), documents).isCurrent(file);
+  }
+
+  private boolean wantsFixAll(List<Marker> shown) {
+    return isAskedFor(FIX_ALL) || (kinds.isEmpty() && !automatic && !inRange(shown).isEmpty());
+  }
+
+  private static List<Marker> safelyFixable(List<Marker> markers) {
+    return markers.stream()
+        .filter(marker -> marker.origin().filter(Marker.Origin::isInFixAll).isPresent())
+        .toList();
+  }
+
+  private Optional<CodeAction> fixAll(TextEdit edit, Analysis analysis) {
+    return edits
+        .of(List.of(edit), analysis)
         .map(
-            fix -> {
-              CodeAction action =
-                  quickFix(title(fix, finding), edits.of(fix.edits(), analysis), finding, analysis);
-              action.setIsPreferred(fix.isSafe());
+            fitting -> {
+              CodeAction action = new CodeAction("Apply all safe fixes of eoslint in this file");
+              action.setKind(FIX_ALL);
+              action.setEdit(fitting);
               return action;
-            })
-        .or(() -> analysis.result().fixes().faultOf(finding).map(CodeActions::failed));
+            });
+  }
+
+  private Optional<CodeAction> fix(Marker marker) {
+    Marker.Origin origin = marker.origin().orElseThrow();
+    Optional<Fix> fix = origin.fix();
+    if (fix.isEmpty()) {
+      return origin.analysis().result().fixes().faultOf(origin.finding()).map(CodeActions::failed);
+    }
+    return edits
+        .of(fix.get().edits(), origin.analysis())
+        .map(
+            edit -> {
+              CodeAction action = quickFix(title(fix.get(), origin.finding()), edit, marker);
+              action.setIsPreferred(fix.get().isSafe());
+              return action;
+            });
   }
 
   private static CodeAction failed(Notice fault) {
@@ -139,53 +212,58 @@ final class CodeActions {
         + fix.risk().map(risk -> " (unsafe: " + risk + ")").orElse("");
   }
 
-  private Optional<CodeAction> suppression(Finding finding, Analysis analysis) {
-    boolean aboutSuppressions =
-        analysis.result().rules().stream()
-            .anyMatch(
-                rule ->
-                    rule.name().equals(finding.rule()) && rule.tags().contains(ABOUT_SUPPRESSIONS));
-    return analysis
-        .textOf(file)
-        .filter(text -> !aboutSuppressions)
-        .flatMap(text -> insertion(finding, text))
+  /** It needs only the rule and the line, so it also serves a finding of an earlier pass. */
+  private Optional<CodeAction> suppression(Marker marker) {
+    Optional<Revision> now = documents.at(file).map(Document::current);
+    return now.map(Revision::text)
+        .or(() -> marker.origin().flatMap(origin -> origin.analysis().textOf(file)))
+        .filter(
+            text ->
+                !catalogue.find(marker.code()).orElseThrow().tags().contains(ABOUT_SUPPRESSIONS))
+        .flatMap(text -> insertion(marker, text))
         .map(
             insertion -> {
-              Site start =
-                  new Site(finding.site().file(), insertion.line(), 1, insertion.line(), 1);
+              Position start = new Position(insertion.line() - 1, 0);
+              Range place =
+                  new Places(documents.revisions(), documents)
+                      .follow(file, new Range(start, start));
               return quickFix(
-                  "Suppress %s here, with a reason".formatted(finding.rule()),
+                  "Suppress %s here, with a reason".formatted(marker.code()),
                   edits.inserting(
-                      file,
-                      analysis.rangeOf(start),
-                      insertion.beforeReason(),
-                      REASON,
-                      insertion.afterReason()),
-                  finding,
-                  analysis);
+                      file, place, insertion.beforeReason(), REASON, insertion.afterReason()),
+                  marker);
             });
   }
 
   /** A line of XML can start inside a tag. */
-  private static Optional<SuppressionInsertion> insertion(Finding finding, SourceText text) {
-    return SuppressionInsertion.of(finding, text)
+  private static Optional<SuppressionInsertion> insertion(Marker marker, SourceText text) {
+    return SuppressionInsertion.of(
+            marker.code(), marker.diagnostic().getRange().getStart().getLine() + 1, text)
         .filter(
             insertion ->
                 Syntax.firstError(insertion.applyTo(text, REASON)).isEmpty()
                     || Syntax.firstError(text).isPresent());
   }
 
-  private CodeAction quickFix(
-      String title, WorkspaceEdit edit, Finding finding, Analysis analysis) {
+  private static CodeAction quickFix(String title, WorkspaceEdit edit, Marker marker) {
     CodeAction action = new CodeAction(title);
     action.setKind(CodeActionKind.QuickFix);
     action.setEdit(edit);
-    action.setDiagnostics(List.of(new Diagnostics(analysis, documents).of(finding)));
+    action.setDiagnostics(List.of(marker.diagnostic()));
     return action;
   }
 
-  private boolean hasFindingInRange(Analysis analysis) {
-    return !analysis.findingsAt(file, range).isEmpty();
+  /** Returns the findings whose quick fixes are wanted. */
+  private List<Marker> inRange(List<Marker> markers) {
+    return isWanted(CodeActionKind.QuickFix)
+        ? markers.stream()
+            .filter(
+                marker ->
+                    marker.file().equals(file)
+                        && marker.meets(range)
+                        && catalogue.contains(marker.code()))
+            .toList()
+        : List.of();
   }
 
   private boolean isWanted(String kind) {

@@ -9,13 +9,10 @@ import dev.eoslint.analyzer.rule.RelatedSite;
 import dev.eoslint.analyzer.source.Folders;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.SourceFile;
-import dev.eoslint.analyzer.source.SourceText;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -39,64 +36,109 @@ final class Diagnostics {
   private static final String PEER = "invalid-peer";
   private static final String STALE_ENTRY = "stale-baseline-entry";
 
+  /** Findings come before gaps. */
+  static final Comparator<Marker> ORDER =
+      Comparator.comparing((Marker marker) -> marker.code().equals(GAP))
+          .thenComparingInt(marker -> marker.diagnostic().getRange().getStart().getLine())
+          .thenComparingInt(marker -> marker.diagnostic().getRange().getStart().getCharacter())
+          .thenComparing(Marker::code);
+
   private final Analysis analysis;
   private final Documents documents;
+  private final Places places;
 
   Diagnostics(Analysis analysis, Documents documents) {
     this.analysis = analysis;
     this.documents = documents;
+    this.places = new Places(analysis.revisions(), documents);
+  }
+
+  /** Returns a copy of a finished diagnostic, with all its places where they are now. */
+  static Marker moved(Marker marker, Places places, Documents documents) {
+    Diagnostic old = marker.diagnostic();
+    Diagnostic copy =
+        diagnostic(
+            places.follow(marker.file(), old.getRange()),
+            old.getSeverity(),
+            marker.code(),
+            old.getMessage().getLeft());
+    copy.setCodeDescription(old.getCodeDescription());
+    if (old.getRelatedInformation() != null) {
+      List<DiagnosticRelatedInformation> related = new ArrayList<>();
+      for (DiagnosticRelatedInformation each : old.getRelatedInformation()) {
+        Path file = FileUris.toPath(each.getLocation().getUri()).orElseThrow();
+        Location now =
+            new Location(documents.uriOf(file), places.follow(file, each.getLocation().getRange()));
+        related.add(new DiagnosticRelatedInformation(now, each.getMessage()));
+      }
+      copy.setRelatedInformation(related);
+    }
+    return new Marker(marker.file(), copy);
   }
 
   /** Returns the findings and coverage gaps. */
-  Map<Path, List<Diagnostic>> ofSources() {
-    Map<Path, List<Diagnostic>> byFile = new HashMap<>();
+  List<Marker> ofSources() {
+    List<Marker> markers = new ArrayList<>();
     for (Finding finding : analysis.result().findings()) {
-      listOf(finding.site(), byFile).add(of(finding));
+      markers.add(
+          new Marker(
+              analysis.pathOf(finding.site()),
+              of(finding),
+              Optional.of(new Marker.Origin(analysis, finding))));
     }
     for (CoverageGap gap : analysis.result().coverage().gaps()) {
-      listOf(gap.site(), byFile)
-          .add(gap(analysis.rangeOf(gap.site()), severityOf(gap), gap.reason(), gap.remedy()));
+      markers.add(
+          at(gap.site(), gap(rangeOf(gap.site()), severityOf(gap), gap.reason(), gap.remedy())));
     }
-    analysis.revisions().forEach((file, revision) -> addIfSavedUnparsed(file, revision, byFile));
-    return byFile;
+    analysis
+        .revisions()
+        .forEach((file, revision) -> savedUnparsed(file, revision).ifPresent(markers::add));
+    return markers;
   }
 
-  /** Returns what there is to say about the settings file, the peers and the baseline. */
-  Map<Path, List<Diagnostic>> ofSetup() {
-    Map<Path, List<Diagnostic>> byFile = new HashMap<>();
+  /** Returns what is wrong with the settings file, the peers and the baseline. */
+  List<Marker> ofSetupErrors() {
+    List<Marker> markers = new ArrayList<>();
     for (Notice error : analysis.setupErrors()) {
       boolean baseline = BaselineFile.isNamed(error.site().file());
       String consequence =
           baseline
               ? "Until this is corrected, the findings that the baseline accepts are shown too."
               : "Until this is corrected, the last valid settings apply, or else the defaults.";
-      listOf(error.site(), byFile)
-          .add(
+      markers.add(
+          at(
+              error.site(),
               diagnostic(
-                  analysis.rangeOf(error.site()),
+                  rangeOf(error.site()),
                   DiagnosticSeverity.Error,
                   baseline ? BASELINE : SETTINGS,
-                  lines(error.message(), consequence)));
+                  lines(error.message(), consequence))));
     }
     for (Notice error : analysis.result().guarantees().neighborhood().notices()) {
       if (error.level() == Notice.Level.INCOMPLETE) {
-        listOf(error.site(), byFile)
-            .add(
+        markers.add(
+            at(
+                error.site(),
                 diagnostic(
-                    analysis.rangeOf(error.site()),
+                    rangeOf(error.site()),
                     DiagnosticSeverity.Error,
                     PEER,
-                    lines(error.message(), "Until this is corrected, that peer is left out.")));
+                    lines(error.message(), "Until this is corrected, that peer is left out."))));
       }
     }
+    return markers;
+  }
+
+  List<Marker> ofStaleEntries() {
+    List<Marker> markers = new ArrayList<>();
     for (Notice entry : analysis.result().known().staleEntries()) {
       int line = entry.site().startLine() - 1;
       Range range = new Range(new Position(line, 0), new Position(line + 1, 0));
       Diagnostic stale = diagnostic(range, DiagnosticSeverity.Hint, STALE_ENTRY, entry.message());
       stale.setTags(List.of(DiagnosticTag.Unnecessary));
-      listOf(entry.site(), byFile).add(stale);
+      markers.add(at(entry.site(), stale));
     }
-    return byFile;
+    return markers;
   }
 
   Diagnostic of(Finding finding) {
@@ -109,7 +151,7 @@ final class Diagnostics {
     String fix = finding.fix().isEmpty() ? "" : "Fix: " + finding.fix();
     Diagnostic diagnostic =
         diagnostic(
-            analysis.rangeOf(finding.site()),
+            rangeOf(finding.site()),
             severity,
             finding.rule(),
             lines(finding.message(), finding.why(), fix));
@@ -143,39 +185,29 @@ final class Diagnostics {
       label += " (%s:%s in %s)".formatted(Folders.name(site.file()), site.startLine(), jar.get());
       site = finding.site();
     }
-    Location location =
-        new Location(documents.uriOf(analysis.pathOf(site)), analysis.rangeOf(site));
+    Location location = new Location(documents.uriOf(analysis.pathOf(site)), rangeOf(site));
     return new DiagnosticRelatedInformation(location, label);
   }
 
   /**
    * A syntax error is expected while typing. One that is saved may stay, and must not hide a gap.
    */
-  private void addIfSavedUnparsed(
-      Path file, Revision analyzed, Map<Path, List<Diagnostic>> byFile) {
+  private Optional<Marker> savedUnparsed(Path file, Revision analyzed) {
     Revision current = analyzed.document().current();
-    if (current.equals(analyzed) || !concernsKafka(file) || !isOnDisk(file, current)) {
-      return;
+    if (current.equals(analyzed) || !concernsKafka(file) || !current.isSavedAt(file)) {
+      return Optional.empty();
     }
-    current
+    return current
         .syntaxError()
-        .ifPresent(
+        .map(
             error ->
-                listOf(error.site(), byFile)
-                    .add(
-                        gap(
-                            current.follow(error.site()),
-                            failingSeverity(),
-                            "The file cannot be parsed.",
-                            "The findings are those of its last version that could.")));
-  }
-
-  private static boolean isOnDisk(Path file, Revision revision) {
-    try {
-      return SourceText.read(file).content().equals(revision.text().content());
-    } catch (IOException notSaved) {
-      return false;
-    }
+                new Marker(
+                    file,
+                    gap(
+                        current.follower().apply(Positions.range(error.site())),
+                        failingSeverity(),
+                        "The file cannot be parsed.",
+                        "The findings are those of its last version that could.")));
   }
 
   private boolean concernsKafka(Path file) {
@@ -207,8 +239,12 @@ final class Diagnostics {
         lines(reason, remedy));
   }
 
-  private List<Diagnostic> listOf(Site site, Map<Path, List<Diagnostic>> byFile) {
-    return byFile.computeIfAbsent(analysis.pathOf(site), first -> new ArrayList<>());
+  private Marker at(Site site, Diagnostic diagnostic) {
+    return new Marker(analysis.pathOf(site), diagnostic);
+  }
+
+  private Range rangeOf(Site site) {
+    return places.follow(analysis.pathOf(site), Positions.range(site));
   }
 
   private static Diagnostic diagnostic(

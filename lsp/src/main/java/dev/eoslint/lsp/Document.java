@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.source.SourceText;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.eclipse.lsp4j.Range;
 import org.eclipse.lsp4j.TextDocumentContentChangeEvent;
 import org.eclipse.lsp4j.TextDocumentItem;
@@ -12,6 +13,7 @@ import org.eclipse.lsp4j.TextDocumentItem;
 final class Document {
 
   private final String uri;
+  private final Optional<Revision> fromDisk;
   private int version;
   private SourceText buffer;
   private EditLog edits = new EditLog();
@@ -26,6 +28,7 @@ final class Document {
     this.buffer = new SourceText(FileNames.toString(path), opened.getText());
     this.current = new Revision(this, buffer, edits);
     this.lastAnalyzed = current;
+    this.fromDisk = Optional.of(current).filter(first -> first.isSavedAt(path));
   }
 
   /** Returns the URI as the editor spells it. */
@@ -46,6 +49,13 @@ final class Document {
     return current;
   }
 
+  /**
+   * Returns the first revision if the disk had the same text, which earlier runs have then seen.
+   */
+  Optional<Revision> fromDisk() {
+    return fromDisk;
+  }
+
   void change(int newVersion, List<TextDocumentContentChangeEvent> changes) {
     for (TextDocumentContentChangeEvent change : changes) {
       Range range = change.getRange();
@@ -61,9 +71,12 @@ final class Document {
   /**
    * Returns what to analyze in place of {@code latest}: the last revision that parsed, while the
    * user is in the middle of a statement. Call it on the analysis thread only.
+   *
+   * @param exact whether not to make do with the last revision where it means the same
    */
-  Revision toAnalyze(Revision latest) {
-    if (latest.syntaxError().isEmpty() || lastAnalyzed.syntaxError().isPresent()) {
+  Revision toAnalyze(Revision latest, boolean exact) {
+    if (lastAnalyzed.syntaxError().isPresent()
+        || (latest.syntaxError().isEmpty() && (exact || !lastAnalyzed.meansTheSameAs(latest)))) {
       lastAnalyzed = latest;
     }
     return lastAnalyzed;

@@ -14,17 +14,17 @@ final class Documents {
 
   private final Map<Path, Document> open = new HashMap<>();
 
-  /** Returns whether eoslint reads such a document. */
-  boolean open(TextDocumentItem item) {
+  /** Returns the path of the document if eoslint reads it. */
+  Optional<Path> open(TextDocumentItem item) {
     Optional<Path> path =
         FileUris.toPath(item.getUri())
             .filter(file -> FileKind.of(FileNames.name(file)).isPresent());
     path.ifPresent(file -> open.put(file, new Document(file, item)));
-    return path.isPresent();
+    return path;
   }
 
-  void close(Path path) {
-    open.remove(path);
+  Optional<Document> close(Path path) {
+    return Optional.ofNullable(open.remove(path));
   }
 
   Optional<Document> at(Path path) {

@@ -1,7 +1,6 @@
 package dev.eoslint.lsp;
 
-import dev.eoslint.analyzer.fix.TextEdit;
-import dev.eoslint.analyzer.lint.Linter;
+import dev.eoslint.analyzer.lint.RuleCatalogue;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -38,8 +37,9 @@ final class Editor implements AutoCloseable {
   private final Documents documents = new Documents();
   private final Workspace workspace;
   private final Hovers hovers;
+  private final RuleCatalogue catalogue;
 
-  Editor(Linter linter, LanguageClient client, InitializeParams params) {
+  Editor(Backend backend, LanguageClient client, InitializeParams params) {
     Faults faults = new Faults(client);
     this.client = client;
     this.features = ClientFeatures.of(params.getCapabilities());
@@ -48,8 +48,9 @@ final class Editor implements AutoCloseable {
     ProgressIndicator progress = new ProgressIndicator(client, loop, features.showsProgress());
     this.workspace =
         new Workspace(
-            linter, loop, documents, progress, new Publisher(client, documents)::publish, faults);
-    this.hovers = new Hovers(linter.catalogue(), documents, features.hoverKind());
+            backend, loop, documents, progress, new Publisher(client, documents)::publish, faults);
+    this.catalogue = backend.linter().catalogue();
+    this.hovers = new Hovers(catalogue, documents, features.hoverKind());
   }
 
   /** Makes sure that a request gets an answer, and skips one that the editor has cancelled. */
@@ -88,17 +89,20 @@ final class Editor implements AutoCloseable {
   }
 
   void open(TextDocumentItem item) {
-    if (documents.open(item)) {
-      workspace.changed();
-    }
+    documents.open(item).ifPresent(workspace::opened);
   }
 
   void change(DidChangeTextDocumentParams params) {
-    Optional<Document> document =
-        FileUris.toPath(params.getTextDocument().getUri()).flatMap(documents::at);
+    Optional<Path> file = FileUris.toPath(params.getTextDocument().getUri());
+    Optional<Document> document = file.flatMap(documents::at);
     if (document.isPresent()) {
+      Revision before = document.get().current();
       document.get().change(params.getTextDocument().getVersion(), params.getContentChanges());
-      workspace.edited();
+      if (before.meansTheSameAs(document.get().current())) {
+        workspace.moved();
+      } else {
+        workspace.edited(file.get());
+      }
     }
   }
 
@@ -107,9 +111,10 @@ final class Editor implements AutoCloseable {
   }
 
   void close(String uri) {
-    List<Path> file = paths(Stream.of(uri));
-    file.forEach(documents::close);
-    workspace.changedOnDisk(file);
+    FileUris.toPath(uri)
+        .ifPresent(
+            file ->
+                documents.close(file).ifPresent(last -> workspace.closed(file, last.current())));
   }
 
   void changeFiles(List<FileEvent> events) {
@@ -125,19 +130,24 @@ final class Editor implements AutoCloseable {
         .flatMap(file -> hovers.at(file, params.getPosition(), workspace.latest()));
   }
 
-  /** Edits need a result for the current text, so the answer waits for it. */
+  /** Edits need a result for the current text, so the answer waits for the main checks. */
   void codeActions(CodeActionParams params, CompletableFuture<List<CodeAction>> answer) {
     Optional<CodeActions> request =
         FileUris.toPath(params.getTextDocument().getUri())
-            .map(file -> new CodeActions(file, params, documents, features))
+            .map(file -> new CodeActions(file, params, catalogue, documents, features))
             .filter(actions -> actions.mayExist(workspace.latest()));
     if (request.isEmpty()) {
       answer.complete(List.of());
     } else {
-      workspace.whenUpToDate(() -> answering(answer, () -> answer(request.get(), answer)));
+      workspace.whenChecked(() -> answering(answer, () -> answer(request.get(), answer)));
     }
   }
 
+  void awaitIdle(CompletableFuture<@Nullable Object> answer) {
+    workspace.whenIdle(() -> answer.complete(null));
+  }
+
+  /** Holds the main loop until the last result is stored, so that an early exit waits too. */
   void shutDown(CompletableFuture<@Nullable Object> answer) {
     workspace.close();
     answer.complete(null);
@@ -154,15 +164,19 @@ final class Editor implements AutoCloseable {
   }
 
   private void answer(CodeActions request, CompletableFuture<List<CodeAction>> answer) {
-    Optional<Analysis> analysis = workspace.latest().of(request.file());
-    if (analysis.isEmpty() || !request.wantsFixAll(analysis.get())) {
-      answer.complete(analysis.map(request::quickFixes).orElse(List.of()));
+    Optional<Findings> findings = workspace.latest().of(request.file());
+    CodeActions.Offer offer = findings.map(request::offer).orElse(CodeActions.Offer.NONE);
+    if (offer.missing().isEmpty()) {
+      answer.complete(offer.actions());
       return;
     }
-    CompletableFuture<Optional<TextEdit>> fixAll = workspace.fixAll(analysis.get(), request.file());
-    Runnable finish = () -> answer.complete(request.withFixAll(analysis.get(), fixAll.join()));
+    CompletableFuture<Optional<Recheck>> recheck = workspace.recheck(offer.missing().get());
+    Runnable finish =
+        () ->
+            answer.complete(
+                recheck.join().map(done -> request.after(done, findings.get())).orElse(List.of()));
     CompletableFuture<?> unused =
-        fixAll.whenComplete((edit, fault) -> run(() -> answering(answer, finish)));
+        recheck.whenComplete((done, fault) -> run(() -> answering(answer, finish)));
   }
 
   // Editors that know no workspace folders send only the root.

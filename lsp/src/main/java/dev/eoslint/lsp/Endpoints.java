@@ -1,6 +1,5 @@
 package dev.eoslint.lsp;
 
-import dev.eoslint.analyzer.lint.Linter;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
@@ -47,15 +46,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class Endpoints implements AutoCloseable {
 
-  private final Linter linter;
+  private final Backend backend;
   private final String version;
   private final CompletableFuture<LanguageClient> client = new CompletableFuture<>();
   private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
   private volatile @Nullable Editor editor;
   private volatile boolean shutDown;
 
-  Endpoints(Linter linter, String version) {
-    this.linter = linter;
+  Endpoints(Backend backend, String version) {
+    this.backend = backend;
     this.version = version;
   }
 
@@ -73,7 +72,7 @@ final class Endpoints implements AutoCloseable {
     if (editor != null) {
       return refuse(ResponseErrorCode.InvalidRequest, "The server is already initialized.");
     }
-    editor = new Editor(linter, client.join(), params);
+    editor = new Editor(backend, client.join(), params);
     return CompletableFuture.completedFuture(
         new InitializeResult(capabilities(), new ServerInfo("eoslint", version)));
   }
@@ -147,6 +146,12 @@ final class Endpoints implements AutoCloseable {
   @JsonRequest("textDocument/codeAction")
   CompletableFuture<List<CodeAction>> codeAction(CodeActionParams params) {
     return ask((each, answer) -> each.codeActions(params, answer));
+  }
+
+  /** Answers once all earlier changes are analyzed in full and published. */
+  @JsonRequest("eoslint/awaitIdle")
+  CompletableFuture<@Nullable Object> awaitIdle() {
+    return ask(Editor::awaitIdle);
   }
 
   @Override

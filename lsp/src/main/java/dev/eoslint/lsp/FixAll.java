@@ -45,11 +45,27 @@ final class FixAll {
     return difference(original, text);
   }
 
+  static boolean includes(Fix fix, String file) {
+    return fix.isSafe() && fix.files().equals(List.of(file));
+  }
+
+  /** Returns one edit for all fixes; empty if some are in each other's way. */
+  static Optional<TextEdit> atOnce(SourceText text, List<Fix> fixes) {
+    List<TextEdit> edits = new ArrayList<>();
+    for (Fix fix : fixes) {
+      if (fix.conflictsWith(edits)) {
+        return Optional.empty();
+      }
+      edits.addAll(fix.edits());
+    }
+    return difference(text, new SourceText(text.path(), TextEdit.apply(text, edits)));
+  }
+
   private static List<Fix> fixesOf(String file, LintResult result) {
     return result.findings().stream()
         .filter(finding -> finding.site().file().equals(file))
         .flatMap(finding -> result.fixes().of(finding).stream())
-        .filter(fix -> fix.isSafe() && fix.files().equals(List.of(file)))
+        .filter(fix -> includes(fix, file))
         .toList();
   }
 

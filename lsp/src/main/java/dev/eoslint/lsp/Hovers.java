@@ -3,7 +3,6 @@ package dev.eoslint.lsp;
 import dev.eoslint.analyzer.lint.RuleCatalogue;
 import dev.eoslint.analyzer.lint.RuleGroup;
 import dev.eoslint.analyzer.lint.SettingsFile;
-import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.RuleDescription;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.nio.file.Path;
@@ -40,8 +39,9 @@ final class Hovers {
   Optional<Hover> at(Path file, Position position, Analyses analyses) {
     Stream<String> ofFindings =
         analyses.of(file).stream()
-            .flatMap(analysis -> analysis.findingsAt(file, new Range(position, position)).stream())
-            .map(Finding::rule);
+            .flatMap(findings -> findings.in(file, documents).stream())
+            .filter(marker -> marker.meets(new Range(position, position)))
+            .map(Marker::code);
     String text =
         Stream.concat(ofFindings, nameAt(file, position).stream())
             .distinct()

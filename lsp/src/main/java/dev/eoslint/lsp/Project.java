@@ -4,14 +4,15 @@ import dev.eoslint.analyzer.baseline.BaselineException;
 import dev.eoslint.analyzer.check.CheckException;
 import dev.eoslint.analyzer.check.Checker;
 import dev.eoslint.analyzer.check.Comparison;
-import dev.eoslint.analyzer.fix.TextEdit;
 import dev.eoslint.analyzer.lint.LibrarySettings;
 import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSession;
+import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.analyzer.lint.ProjectFolders;
 import dev.eoslint.analyzer.lint.SettingsFile;
+import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.WatchedPaths;
 import dev.eoslint.analyzer.source.path.FileNames;
@@ -19,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +29,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Keeps the analysis of one root up to date. It lives on the analysis thread. */
 final class Project {
@@ -37,29 +38,36 @@ final class Project {
   private final Path root;
   private final LintSession session;
   private final BuildOutput output;
+  private final ReadInputs inputs = new ReadInputs();
+  private final Set<Pass> done = new HashSet<>();
+  private final Set<Path> written = new HashSet<>();
   private ProjectSettings settings = ProjectSettings.DEFAULTS;
   private Map<Path, Revision> seen = Map.of();
   private DiskState peers;
-  private boolean diskChanged;
-  private @Nullable Analysis latest;
+  private boolean diskChanged = true;
+  private ProjectScope scope;
+  private Findings findings;
 
-  Project(Linter linter, ProjectFolders folders) {
+  Project(Linter linter, ProjectScope scope) {
     this.linter = linter;
-    this.folders = folders;
+    this.scope = scope;
+    this.findings = new Findings(scope, List.of(), List.of());
+    this.folders = scope.folders();
     this.root = folders.root();
     this.session = linter.openSession();
     this.output = new BuildOutput(root);
     this.peers = DiskState.ofPeers(root, settings.values());
   }
 
-  Optional<Analysis> latest() {
-    return Optional.ofNullable(latest);
+  Findings findings() {
+    return findings;
   }
 
   /** Takes note of a file or folder that was created, changed or deleted, if it may be read. */
   void changedOnDisk(Path path) {
     if (path.startsWith(root) && mayMatter(path)) {
       session.fileChanged(path);
+      written.add(path);
       diskChanged = true;
     }
   }
@@ -88,69 +96,112 @@ final class Project {
     session.reset();
   }
 
-  /**
-   * Runs again if anything has changed. The first run ignores {@code cancelled}, so that typing
-   * cannot put off the first findings for ever.
-   *
-   * @throws java.util.concurrent.CancellationException if the run is cancelled
-   */
-  void update(ProjectScope scope, Map<Path, Revision> everythingOpen, BooleanSupplier cancelled) {
-    Map<Path, Revision> open = new HashMap<>(everythingOpen);
-    open.keySet().removeIf(file -> !file.startsWith(root));
-    if ((latest == null || diskChanged) && scope.coversAProject()) {
+  /** Takes in the state of the workspace. If anything has changed, all passes are due again. */
+  void prepare(ProjectScope now, Map<Path, Revision> everythingOpen) {
+    Map<Path, Revision> open = now.within(everythingOpen);
+    open.replaceAll(this::toAnalyze);
+    written.clear();
+    if (diskChanged && now.coversAProject()) {
       output.findModules(DiskState.of(root).files());
       diskChanged |= !pollBuildOutput().isEmpty();
     }
-    if (!pollPeers().isEmpty()
-        || latest == null
-        || diskChanged
-        || !open.equals(seen)
-        || !scope.equals(latest.scope())) {
-      latest = analyze(scope, open, latest == null ? () -> false : cancelled);
-      seen = open;
+    if (!pollPeers().isEmpty() || diskChanged || !open.equals(seen) || !now.equals(scope)) {
+      done.clear();
+      settings = inputs.noting(() -> settings.reload(folders, open, linter.catalogue()));
+      peers = DiskState.ofPeers(root, settings.values());
+      scope = now;
+      seen = Map.copyOf(open);
       diskChanged = false;
     }
   }
 
-  /** Returns the edit that applies all safe fixes to a file as {@code analysis} saw it. */
-  Optional<TextEdit> fixAll(Analysis analysis, Path file) {
-    Map<Path, String> buffers = buffersOf(analysis.revisions());
-    Function<String, LintResult> lint =
-        text -> {
-          buffers.put(file, text);
-          return check(analysis.scope(), buffers, () -> false, alreadyShown -> {});
-        };
-    return analysis.textOf(file).flatMap(text -> FixAll.in(text, analysis.result(), lint));
+  /** Starts from the result of an earlier server, and returns whether that has any diagnostics. */
+  boolean restore(LastResults results) {
+    if (!findings.passes().isEmpty()) {
+      return false;
+    }
+    findings = new Findings(scope, results.find(key(), seen), List.of());
+    return !findings.restored().isEmpty();
   }
 
-  private Analysis analyze(
-      ProjectScope scope, Map<Path, Revision> open, BooleanSupplier cancelled) {
-    settings = settings.reload(folders, open, linter.catalogue());
-    peers = DiskState.ofPeers(root, settings.values());
-    Map<Path, Revision> revisions = new HashMap<>();
-    open.forEach(
-        (file, revision) ->
-            revisions.put(
-                file, isSettingsFile(file) ? revision : revision.document().toAnalyze(revision)));
+  /** Returns the newest pass as the result cache wants it. */
+  LastResults.Entry entry() {
+    return new LastResults.Entry(
+        key(), inputs.with(seen.keySet()), findings.newest().orElseThrow());
+  }
+
+  /**
+   * Runs a pass if it is due, and returns whether it has given findings. The first one ignores
+   * {@code cancelled}, so that typing cannot put off the first findings for ever.
+   *
+   * @throws java.util.concurrent.CancellationException if the run is cancelled
+   */
+  boolean run(Pass pass, BooleanSupplier cancelled) {
+    if (done.contains(pass) || (pass.isFocused() && !done.isEmpty())) {
+      return false;
+    }
+    Analysis analysis = analyze(pass, seen, findings.passes().isEmpty() ? () -> false : cancelled);
+    done.add(pass);
+    // A test, for one, belongs to no application. The module's findings must not go because of it.
+    if (pass.isFocused()
+        && analysis.result().sources().files().stream()
+            .noneMatch(file -> pass.analyzes(file.location()))) {
+      return false;
+    }
+    findings = findings.with(analysis);
+    return true;
+  }
+
+  Recheck recheck(
+      Recheck.Request request, Map<Path, Revision> everythingOpen, BooleanSupplier cancelled) {
+    Map<Path, Revision> open = scope.within(everythingOpen);
+    open.replaceAll(
+        (file, now) -> now.syntaxError().isEmpty() ? now : seen.getOrDefault(file, now));
+    Pass pass = new Pass.Partial(request.rules(), Severity.INFO, Optional.empty());
+    Analysis analysis = analyze(pass, open, cancelled);
+    Map<Path, String> buffers = buffersOf(open);
+    Function<String, LintResult> lint =
+        text -> {
+          buffers.put(request.file(), text);
+          return check(pass, buffers, cancelled, alreadyShown -> {});
+        };
+    return new Recheck(
+        analysis,
+        analysis
+            .textOf(request.file())
+            .filter(text -> request.fixAll())
+            .flatMap(text -> inputs.noting(() -> FixAll.in(text, analysis.result(), lint))));
+  }
+
+  private LastResults.Key key() {
+    return new LastResults.Key(scope, output.classPaths());
+  }
+
+  /** A save brings the line numbers in messages up to date. */
+  private Revision toAnalyze(Path file, Revision latest) {
+    boolean exact =
+        written.contains(file)
+            && (!done.contains(Pass.FULL) || findings.newest().orElseThrow().citesLineOf(file));
+    return isSettingsFile(file) ? latest : latest.document().toAnalyze(latest, exact);
+  }
+
+  private Analysis analyze(Pass pass, Map<Path, Revision> open, BooleanSupplier cancelled) {
     List<Notice> errors = new ArrayList<>(settings.errors());
-    LintResult result = check(scope, buffersOf(revisions), cancelled, errors::add);
+    LintResult result = inputs.noting(() -> check(pass, buffersOf(open), cancelled, errors::add));
     return new Analysis(
-        scope, settings.values(), result, Map.copyOf(revisions), List.copyOf(errors));
+        scope, pass, settings.values(), result, Map.copyOf(open), List.copyOf(errors));
   }
 
   /** A baseline that cannot be read goes to {@code errors}, and accepts nothing. */
   private LintResult check(
-      ProjectScope scope,
-      Map<Path, String> buffers,
-      BooleanSupplier cancelled,
-      Consumer<Notice> errors) {
+      Pass pass, Map<Path, String> buffers, BooleanSupplier cancelled, Consumer<Notice> errors) {
     LibrarySettings libraries =
         settings.values().libraries().withModuleClassPaths(output.classPaths());
-    LintRequest request =
-        new LintRequest(root, scope.inputs(), settings.values().withLibraries(libraries))
-            .withHome(scope.home());
+    LintSettings narrowed =
+        pass.narrow(settings.values().withLibraries(libraries), linter.catalogue());
+    LintRequest request = new LintRequest(root, scope.inputs(), narrowed).withHome(scope.home());
     Function<LintRequest, LintResult> lint =
-        each -> session.lint(each.withBuffers(buffers), cancelled);
+        each -> session.lintAround(pass::analyzes, each.withBuffers(buffers), cancelled);
     try {
       return new Checker(linter, request).lintingWith(lint).run(Comparison.BASELINE);
     } catch (CheckException unusable) {
@@ -158,7 +209,7 @@ final class Project {
         throw new IllegalStateException(unusable);
       }
       errors.accept(baseline.problem());
-      return lint.apply(request);
+      return lint.apply(request).withMinimumSeverity(narrowed.minimumSeverity());
     }
   }
 
@@ -176,19 +227,14 @@ final class Project {
   /** A build writes thousands of files, and editors report a moved folder without its files. */
   private boolean mayMatter(Path path) {
     if (DiskState.bearsOnRuns(path)) {
-      return !isSkipped(path) || wasRead(path);
+      return !isSkipped(path) || findings.wasRead(path);
     }
-    return !isSkipped(path) && (Files.isDirectory(path) || (!Files.exists(path) && wasRead(path)));
+    return !isSkipped(path)
+        && (Files.isDirectory(path) || (!Files.exists(path) && findings.wasRead(path)));
   }
 
   private boolean isSkipped(Path path) {
     return Stream.iterate(path, each -> !each.equals(root), Path::getParent)
         .anyMatch(WatchedPaths::isSkipped);
-  }
-
-  private boolean wasRead(Path fileOrFolder) {
-    return latest != null
-        && latest.result().sources().files().stream()
-            .anyMatch(file -> file.location().startsWith(fileOrFolder));
   }
 }

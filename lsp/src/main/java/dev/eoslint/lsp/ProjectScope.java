@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -59,6 +60,13 @@ record ProjectScope(Path root, Path home, List<Path> inputs) {
 
   ProjectFolders folders() {
     return new ProjectFolders(root, home);
+  }
+
+  /** Returns a new map of the open files that the run can read. */
+  Map<Path, Revision> within(Map<Path, Revision> open) {
+    Map<Path, Revision> own = new HashMap<>(open);
+    own.keySet().removeIf(file -> !file.startsWith(root));
+    return own;
   }
 
   /** Returns whether the run reads more than loose files, whose root may be a home folder. */

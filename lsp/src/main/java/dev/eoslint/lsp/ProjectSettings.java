@@ -6,7 +6,7 @@ import dev.eoslint.analyzer.lint.RuleCatalogue;
 import dev.eoslint.analyzer.lint.SettingsException;
 import dev.eoslint.analyzer.lint.SettingsFile;
 import dev.eoslint.analyzer.source.Notice;
-import java.nio.file.Files;
+import dev.eoslint.analyzer.source.path.Disk;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +28,7 @@ record ProjectSettings(LintSettings values, List<Notice> errors) {
     Optional<Path> file =
         folders.upwards().stream()
             .flatMap(folder -> SettingsFile.SPELLINGS.stream().map(folder::resolve))
-            .filter(each -> open.containsKey(each) || Files.isRegularFile(each))
+            .filter(each -> open.containsKey(each) || Disk.isRegularFile(each))
             .findFirst();
     if (file.isEmpty()) {
       return DEFAULTS;

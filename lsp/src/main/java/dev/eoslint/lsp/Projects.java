@@ -1,6 +1,5 @@
 package dev.eoslint.lsp;
 
-import dev.eoslint.analyzer.fix.TextEdit;
 import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.analyzer.lint.ProjectFolders;
 import java.nio.file.Path;
@@ -20,6 +19,7 @@ import java.util.function.Consumer;
 final class Projects {
 
   private final Linter linter;
+  private final LastResults results;
   private final Consumer<Throwable> faults;
   private final Map<ProjectFolders, Project> byFolders =
       new TreeMap<>(
@@ -27,40 +27,95 @@ final class Projects {
   private final Map<Path, DiskState> polled = new HashMap<>();
 
   /** Takes {@code faults} to tell of a run that fails. Its project keeps the last analysis. */
-  Projects(Linter linter, Consumer<Throwable> faults) {
+  Projects(Linter linter, LastResults results, Consumer<Throwable> faults) {
     this.linter = linter;
+    this.results = results;
     this.faults = faults;
   }
 
   /**
-   * Returns the analyses of the workspace as {@code snapshot} describes it.
+   * Analyzes the workspace as {@code snapshot} describes it, the most urgent findings first.
    *
    * @throws CancellationException if {@code cancelled} ends a run; no change is forgotten
    */
-  Analyses update(Snapshot snapshot, BooleanSupplier cancelled) {
+  void update(Snapshot snapshot, BooleanSupplier cancelled, Listener listener) {
     List<ProjectScope> scopes = ProjectScope.of(snapshot.folders(), snapshot.open().keySet());
     byFolders.keySet().retainAll(scopes.stream().map(ProjectScope::folders).toList());
     byFolders.values().forEach(project -> snapshot.changedOnDisk().forEach(project::changedOnDisk));
     choosePolled(scopes, snapshot);
     for (ProjectScope scope : scopes) {
       Project project =
-          byFolders.computeIfAbsent(scope.folders(), folders -> new Project(linter, folders));
-      try {
-        project.update(scope, snapshot.open(), cancelled);
-      } catch (CancellationException superseded) {
-        throw superseded;
-      } catch (RuntimeException | VirtualMachineError | AssertionError | LinkageError fault) {
-        project.reset();
-        faults.accept(fault);
-      }
+          byFolders.computeIfAbsent(scope.folders(), folders -> new Project(linter, scope));
+      guarded(
+          project,
+          () -> {
+            project.prepare(scope, snapshot.open());
+            if (project.restore(results)) {
+              listener.found(known());
+            }
+          });
     }
-    return new Analyses(
-        byFolders.values().stream().flatMap(each -> each.latest().stream()).toList());
+    Optional<Pass.Partial> mainChecks = Pass.mainChecks(linter.catalogue());
+    if (mainChecks.isPresent()) {
+      for (Project project : activeFirst(snapshot)) {
+        snapshot
+            .active()
+            .flatMap(file -> Pass.Focus.of(file, project.findings().scope().root()))
+            .ifPresent(focus -> run(project, mainChecks.get().on(focus), cancelled, listener));
+        run(project, mainChecks.get(), cancelled, listener);
+      }
+      listener.checked(known());
+    }
+    activeFirst(snapshot).forEach(project -> run(project, Pass.FULL, cancelled, listener));
+    listener.checked(known());
   }
 
-  Optional<TextEdit> fixAll(Analysis analysis, Path file) {
-    return Optional.ofNullable(byFolders.get(analysis.scope().folders()))
-        .flatMap(project -> project.fixAll(analysis, file));
+  /** Returns empty if the project is gone or the run is cancelled. */
+  Optional<Recheck> recheck(
+      Recheck.Request request, Map<Path, Revision> open, BooleanSupplier cancelled) {
+    try {
+      return Optional.ofNullable(byFolders.get(request.scope().folders()))
+          .map(project -> project.recheck(request, open, cancelled));
+    } catch (CancellationException superseded) {
+      return Optional.empty();
+    }
+  }
+
+  private List<Project> activeFirst(Snapshot snapshot) {
+    return byFolders.values().stream()
+        .sorted(
+            Comparator.comparingInt(
+                project ->
+                    -snapshot.active().map(project.findings().scope()::depthAround).orElse(0)))
+        .toList();
+  }
+
+  private void run(Project project, Pass pass, BooleanSupplier cancelled, Listener listener) {
+    guarded(
+        project,
+        () -> {
+          if (project.run(pass, cancelled)) {
+            listener.found(known());
+            if (pass.equals(Pass.FULL)) {
+              listener.completed(project.entry());
+            }
+          }
+        });
+  }
+
+  private void guarded(Project project, Runnable step) {
+    try {
+      step.run();
+    } catch (CancellationException superseded) {
+      throw superseded;
+    } catch (RuntimeException | VirtualMachineError | AssertionError | LinkageError fault) {
+      project.reset();
+      faults.accept(fault);
+    }
+  }
+
+  private Analyses known() {
+    return new Analyses(byFolders.values().stream().map(Project::findings).toList());
   }
 
   /** Returns the files that have changed since the last call, where the editor does not watch. */
@@ -91,12 +146,30 @@ final class Projects {
     roots.forEach(root -> polled.computeIfAbsent(root, DiskState::of));
   }
 
+  /** Is told of each step of an update, on the analysis thread. */
+  interface Listener {
+
+    /** More is known. */
+    void found(Analyses analyses);
+
+    /** At least the main checks of every project are up to date. */
+    void checked(Analyses analyses);
+
+    /** The full pass of a project has ended. */
+    void completed(LastResults.Entry entry);
+  }
+
   /**
    * The workspace at one time.
    *
    * @param watched whether the editor reports the changes on disk in its folders
+   * @param active the file that was opened or edited last
    * @param changedOnDisk the changes since the previous snapshot
    */
   record Snapshot(
-      Set<Path> folders, boolean watched, Map<Path, Revision> open, Set<Path> changedOnDisk) {}
+      Set<Path> folders,
+      boolean watched,
+      Map<Path, Revision> open,
+      Optional<Path> active,
+      Set<Path> changedOnDisk) {}
 }

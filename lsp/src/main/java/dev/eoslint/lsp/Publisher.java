@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.eclipse.lsp4j.Diagnostic;
 import org.eclipse.lsp4j.PublishDiagnosticsParams;
 import org.eclipse.lsp4j.services.LanguageClient;
@@ -46,26 +47,22 @@ final class Publisher {
   /** Every version of an open document gets an answer, even an empty one. */
   private Map<Path, List<Diagnostic>> byFile(Analyses analyses) {
     Map<Path, List<Diagnostic>> byFile = new TreeMap<>();
-    for (Analysis analysis : analyses.all()) {
-      Diagnostics diagnostics = new Diagnostics(analysis, documents);
-      Map<Path, List<Diagnostic>> ofSources = diagnostics.ofSources();
-      ofSources
-          .keySet()
-          .removeIf(
-              file ->
-                  analyses
-                      .of(file)
-                      .filter(other -> !other.scope().equals(analysis.scope()))
-                      .isPresent());
-      addAll(ofSources, byFile);
-      addAll(diagnostics.ofSetup(), byFile);
-      analysis.revisions().keySet().forEach(file -> byFile.putIfAbsent(file, new ArrayList<>()));
+    for (Findings findings : analyses.all()) {
+      Stream<Marker> own =
+          findings.ofSources(documents).stream()
+              .filter(
+                  marker ->
+                      analyses.of(marker.file()).orElse(findings).scope().equals(findings.scope()));
+      Stream.concat(own, findings.ofSetup(documents).stream())
+          .forEach(
+              marker ->
+                  byFile
+                      .computeIfAbsent(marker.file(), first -> new ArrayList<>())
+                      .add(marker.diagnostic()));
+      findings.newest().stream()
+          .flatMap(analysis -> analysis.revisions().keySet().stream())
+          .forEach(file -> byFile.putIfAbsent(file, new ArrayList<>()));
     }
     return byFile;
-  }
-
-  private static void addAll(Map<Path, List<Diagnostic>> more, Map<Path, List<Diagnostic>> byFile) {
-    more.forEach(
-        (file, list) -> byFile.computeIfAbsent(file, first -> new ArrayList<>()).addAll(list));
   }
 }

@@ -1,13 +1,18 @@
 package dev.eoslint.lsp;
 
-import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.Deferred;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.SourceText;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.UnaryOperator;
 import org.eclipse.lsp4j.Range;
 
-/** The text of a document at one time. Any thread may read the text and its syntax error. */
+/**
+ * The text of a document at one time. Any thread may read it, but only the main loop may follow it.
+ */
 final class Revision {
 
   private static final String BYTE_ORDER_MARK = "\uFEFF";
@@ -17,6 +22,7 @@ final class Revision {
   private final SourceText text;
   private final int markLength;
   private final Deferred<Optional<Notice>> syntaxError;
+  private final Deferred<Substance> substance;
 
   Revision(Document document, SourceText buffer, EditLog edits) {
     this.document = document;
@@ -24,6 +30,7 @@ final class Revision {
     this.markLength = buffer.content().startsWith(BYTE_ORDER_MARK) ? 1 : 0;
     this.text = new SourceText(buffer.path(), buffer.content().substring(markLength));
     this.syntaxError = new Deferred<>(() -> Syntax.firstError(text));
+    this.substance = new Deferred<>(() -> Substance.of(text));
   }
 
   Document document() {
@@ -41,10 +48,40 @@ final class Revision {
     return syntaxError.get();
   }
 
-  /** Returns where a site of this revision is in the document now. */
-  Range follow(Site site) {
-    int start = edits.moveStart(markLength + text.offset(site.startLine(), site.startColumn()));
-    int end = edits.moveEnd(markLength + text.offset(site.endLine(), site.endColumn()));
-    return Positions.range(document.buffer().site(start, Math.max(start, end)));
+  /** Returns whether the two differ at most in layout and plain comments. */
+  boolean meansTheSameAs(Revision other) {
+    return equals(other) || substance.get().isSameAs(other.substance.get());
+  }
+
+  boolean isSavedAt(Path file) {
+    try {
+      return SourceText.read(file).content().equals(text.content());
+    } catch (IOException notSaved) {
+      return false;
+    }
+  }
+
+  /**
+   * Returns what tells where a range of this revision is in the document now. It goes by tokens if
+   * these are the same, since the log of a formatter's edit can be one change of the whole text.
+   */
+  UnaryOperator<Range> follower() {
+    Revision now = document.current();
+    boolean byTokens = !equals(now) && meansTheSameAs(now);
+    return range -> {
+      int start = follow(Positions.offset(text, range.getStart()), /* isEnd= */ false, byTokens);
+      int end = follow(Positions.offset(text, range.getEnd()), /* isEnd= */ true, byTokens);
+      return Positions.range(document.buffer().site(start, Math.max(start, end)));
+    };
+  }
+
+  private int follow(int offset, boolean isEnd, boolean byTokens) {
+    Revision now = document.current();
+    OptionalInt found =
+        byTokens ? substance.get().find(offset, isEnd, now.substance.get()) : OptionalInt.empty();
+    if (found.isPresent()) {
+      return now.markLength + found.getAsInt();
+    }
+    return isEnd ? edits.moveEnd(markLength + offset) : edits.moveStart(markLength + offset);
   }
 }

@@ -1,6 +1,7 @@
 package dev.eoslint.lsp;
 
 import dev.eoslint.analyzer.lint.Linter;
+import dev.eoslint.reports.cache.ResultCache;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.concurrent.ExecutorService;
@@ -17,13 +18,19 @@ public final class Server {
   /**
    * Serves until the editor sends {@code exit} or closes {@code in}.
    *
+   * @param cache where results are kept for the next start
    * @param version the version that the server announces
    * @return whether the editor asked for a shutdown first
    */
-  public static boolean serve(Linter linter, String version, InputStream in, OutputStream out) {
+  public static boolean serve(
+      Linter linter, ResultCache cache, String version, InputStream in, OutputStream out) {
+    return serve(new Backend(linter, cache, () -> {}), version, in, out);
+  }
+
+  static boolean serve(Backend backend, String version, InputStream in, OutputStream out) {
     ExecutorService reader =
         Executors.newSingleThreadExecutor(task -> TaskThread.daemon("eoslint-reader", task));
-    try (Endpoints endpoints = new Endpoints(linter, version)) {
+    try (Endpoints endpoints = new Endpoints(backend, version)) {
       Launcher<LanguageClient> launcher =
           new WholeMessages()
               .setLocalService(endpoints)

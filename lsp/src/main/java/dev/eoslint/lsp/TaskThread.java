@@ -2,6 +2,7 @@ package dev.eoslint.lsp;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -37,6 +38,13 @@ final class TaskThread implements AutoCloseable {
     Future<?> scheduled =
         executor.schedule(() -> guard(task), delay.toNanos(), TimeUnit.NANOSECONDS);
     return () -> scheduled.cancel(false);
+  }
+
+  /** Waits for the tasks so far, and drops all that come later. */
+  void finish() {
+    if (!executor.isShutdown()) {
+      CompletableFuture.runAsync(executor::shutdown, executor).join();
+    }
   }
 
   /** Drops the tasks that wait, and all that come later. */

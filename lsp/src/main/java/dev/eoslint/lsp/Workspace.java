@@ -1,18 +1,18 @@
 package dev.eoslint.lsp;
 
-import dev.eoslint.analyzer.fix.TextEdit;
-import dev.eoslint.analyzer.lint.Linter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -27,35 +27,47 @@ final class Workspace implements AutoCloseable {
   /** Keeps polling a large tree below 2% of a core. */
   private static final int PAUSE_PER_POLL_TIME = 50;
 
+  private final Runnable checkpoint;
   private final TaskThread loop;
   private final TaskThread analysis;
   private final Projects projects;
+  private final LastResults results;
   private final Documents documents;
   private final ProgressIndicator progress;
   private final Consumer<Analyses> listener;
 
   private final Set<Path> folders = new HashSet<>();
   private final Set<Path> changedOnDisk = new HashSet<>();
-  private final List<Runnable> waiting = new ArrayList<>();
+  private final List<Runnable> awaitingChecks = new ArrayList<>();
+  private final List<Runnable> awaitingEnd = new ArrayList<>();
   private Analyses latest = Analyses.NONE;
+  private Optional<Path> active = Optional.empty();
   private boolean watched;
-  private boolean outdated;
   private TaskThread.@Nullable Timer timer;
+  private @Nullable Run running;
 
-  /** Present while a run is under way. */
-  private @Nullable AtomicBoolean cancellation;
+  /** Whether another run is needed, if only to learn that a change does not matter. */
+  private boolean due;
 
-  /** Takes {@code listener} to call on the main loop after each run. */
+  /** Whether the main checks in {@link #latest} lack a change that is known to matter. */
+  private boolean stale = true;
+
+  /** Is set and replaced at each change that matters. */
+  private AtomicBoolean superseded = new AtomicBoolean();
+
+  /** Takes {@code listener} to call on the main loop when findings have changed or moved. */
   Workspace(
-      Linter linter,
+      Backend backend,
       TaskThread loop,
       Documents documents,
       ProgressIndicator progress,
       Consumer<Analyses> listener,
       Consumer<Throwable> faults) {
+    this.checkpoint = backend.checkpoint();
     this.loop = loop;
     this.analysis = new TaskThread("eoslint-analysis", faults);
-    this.projects = new Projects(linter, faults);
+    this.results = new LastResults(backend.cache(), faults);
+    this.projects = new Projects(backend.linter(), results, faults);
     this.documents = documents;
     this.progress = progress;
     this.listener = listener;
@@ -66,24 +78,45 @@ final class Workspace implements AutoCloseable {
     return latest;
   }
 
-  /** Runs {@code task} as soon as {@link #latest} reflects all changes. */
-  void whenUpToDate(Runnable task) {
-    if (outdated || cancellation != null) {
-      waiting.add(task);
+  /**
+   * Runs {@code task} as soon as the main checks are up to date, with no wait for a pause in
+   * typing.
+   */
+  void whenChecked(Runnable task) {
+    if (stale) {
+      awaitingChecks.add(task);
+      stopTimer();
+      startIfDue();
     } else {
       task.run();
     }
   }
 
-  /** Works out {@link FixAll} on the analysis thread, since it may have to lint again. */
-  CompletableFuture<Optional<TextEdit>> fixAll(Analysis basis, Path file) {
-    return CompletableFuture.supplyAsync(() -> projects.fixAll(basis, file), analysis::run);
+  /** Runs {@code task} as soon as nothing is left to analyze. */
+  void whenIdle(Runnable task) {
+    if (due || running != null) {
+      awaitingEnd.add(task);
+    } else {
+      task.run();
+    }
+  }
+
+  /** Goes before the run under way, which starts again afterward with the modules that it lacks. */
+  CompletableFuture<Optional<Recheck>> recheck(Recheck.Request request) {
+    if (running != null) {
+      running.cancelled = true;
+      schedule();
+    }
+    Map<Path, Revision> open = documents.revisions();
+    BooleanSupplier cancelled = superseded::get;
+    return CompletableFuture.supplyAsync(
+        () -> projects.recheck(request, open, cancelled), analysis::run);
   }
 
   void changeFolders(Collection<Path> added, Collection<Path> removed) {
     folders.removeAll(removed);
     folders.addAll(added);
-    changed();
+    invalidate();
   }
 
   /** Starts looking for changes on disk, for as long as the workspace is open. */
@@ -104,24 +137,69 @@ final class Workspace implements AutoCloseable {
         });
   }
 
+  /** A build or a save must not cancel a run, since neither changes a text that it reads. */
   void changedOnDisk(Collection<Path> paths) {
     changedOnDisk.addAll(paths);
-    changed();
+    changed(
+        paths.stream().anyMatch(path -> documents.at(path).isEmpty() && latest.mayHaveRead(path)));
+  }
+
+  void opened(Path file) {
+    active = Optional.of(file);
+    changed(documents.at(file).flatMap(Document::fromDisk).isEmpty() || latest.of(file).isEmpty());
+  }
+
+  /** Takes the last text of the document. */
+  void closed(Path file, Revision last) {
+    changedOnDisk.add(file);
+    changed(!last.isSavedAt(file));
   }
 
   /** Gives up the run under way, and waits for a pause in typing. */
-  void edited() {
-    cancelRun();
-    if (timer != null) {
-      timer.cancel();
-      timer = null;
-    }
-    changed();
+  void edited(Path file) {
+    active = Optional.of(file);
+    stopTimer();
+    invalidate();
   }
 
-  /** Schedules a run, unless one is scheduled. */
-  void changed() {
-    outdated = true;
+  /** Shows the findings at their new places after an edit that cannot change them. */
+  void moved() {
+    if (!stale) {
+      listener.accept(latest);
+    }
+  }
+
+  @Override
+  public void close() {
+    cancel();
+    analysis.close();
+    results.close();
+  }
+
+  private void changed(boolean matters) {
+    if (matters) {
+      invalidate();
+    } else {
+      schedule();
+    }
+  }
+
+  private void invalidate() {
+    stale = true;
+    cancel();
+    schedule();
+  }
+
+  private void cancel() {
+    superseded.set(true);
+    superseded = new AtomicBoolean();
+    if (running != null) {
+      running.cancelled = true;
+    }
+  }
+
+  private void schedule() {
+    due = true;
     if (timer == null) {
       timer =
           loop.runAfter(
@@ -133,60 +211,98 @@ final class Workspace implements AutoCloseable {
     }
   }
 
-  @Override
-  public void close() {
-    cancelRun();
-    analysis.close();
-  }
-
-  private void cancelRun() {
-    if (cancellation != null) {
-      cancellation.set(true);
+  private void stopTimer() {
+    if (timer != null) {
+      timer.cancel();
+      timer = null;
     }
   }
 
   private void startIfDue() {
-    if (!outdated || timer != null || cancellation != null) {
+    if (!due || timer != null || running != null) {
       return;
     }
     Projects.Snapshot snapshot =
         new Projects.Snapshot(
-            Set.copyOf(folders), watched, documents.revisions(), Set.copyOf(changedOnDisk));
+            Set.copyOf(folders), watched, documents.revisions(), active, Set.copyOf(changedOnDisk));
     changedOnDisk.clear();
-    outdated = false;
-    AtomicBoolean cancelled = new AtomicBoolean();
-    cancellation = cancelled;
-    Runnable endProgress = progress.start();
-    analysis.run(() -> update(snapshot, cancelled));
-    analysis.run(() -> loop.run(endProgress));
+    due = false;
+    Run run = new Run();
+    running = run;
+    analysis.run(() -> run.update(snapshot));
   }
 
-  private void update(Projects.Snapshot snapshot, AtomicBoolean cancelled) {
-    try {
-      Analyses analyses = projects.update(snapshot, cancelled::get);
-      loop.run(() -> accept(analyses, cancelled.get()));
-    } catch (CancellationException superseded) {
-      // The edit that cancelled the run has scheduled the next one.
-    } finally {
-      loop.run(this::finish);
-    }
-  }
-
-  /** An outdated result would only flicker, but it is better than none. */
-  private void accept(Analyses analyses, boolean superseded) {
-    boolean first = latest.all().isEmpty();
-    latest = analyses;
-    if (first || !superseded) {
-      listener.accept(analyses);
-    }
-  }
-
-  private void finish() {
-    cancellation = null;
-    startIfDue();
+  private static void drain(List<Runnable> waiting, Consumer<Runnable> next) {
     List<Runnable> tasks = List.copyOf(waiting);
     waiting.clear();
-    tasks.forEach(this::whenUpToDate);
+    tasks.forEach(next);
+  }
+
+  /** The passes over one snapshot. It brings their results to the main loop. */
+  private final class Run implements Projects.Listener {
+
+    private final Runnable endProgress = progress.start();
+    private volatile boolean cancelled;
+
+    void update(Projects.Snapshot snapshot) {
+      try {
+        projects.update(snapshot, this::isCancelled, this);
+      } catch (CancellationException expected) {
+        // Whatever cancelled the run has scheduled the next one.
+      } finally {
+        loop.run(this::finish);
+      }
+    }
+
+    /** An outdated result would only flicker, but it is better than none. */
+    @Override
+    public void found(Analyses analyses) {
+      loop.run(
+          () -> {
+            boolean first = latest.all().isEmpty();
+            latest = analyses;
+            if (first || !cancelled) {
+              listener.accept(analyses);
+            }
+          });
+    }
+
+    @Override
+    public void checked(Analyses analyses) {
+      found(analyses);
+      loop.run(this::releaseRequests);
+    }
+
+    @Override
+    public void completed(LastResults.Entry entry) {
+      loop.run(
+          () -> {
+            if (!cancelled) {
+              results.store(entry, documents);
+            }
+          });
+    }
+
+    private boolean isCancelled() {
+      checkpoint.run();
+      return cancelled;
+    }
+
+    private void releaseRequests() {
+      if (!cancelled) {
+        stale = false;
+        drain(awaitingChecks, Runnable::run);
+      }
+    }
+
+    private void finish() {
+      running = null;
+      endProgress.run();
+      // After a fault, requests are still waiting.
+      releaseRequests();
+      startIfDue();
+      drain(awaitingEnd, Workspace.this::whenIdle);
+    }
   }
 
   private void poll() {

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.eclipse.lsp4j.Range;
 import org.eclipse.lsp4j.SnippetTextEdit;
@@ -18,14 +19,21 @@ import org.eclipse.lsp4j.jsonrpc.messages.Either;
 /** Puts edits into the richest form that the editor can apply. */
 record WorkspaceEdits(Documents documents, ClientFeatures features) {
 
-  WorkspaceEdit of(List<dev.eoslint.analyzer.fix.TextEdit> edits, Analysis analysis) {
+  /** Returns empty if the text around an edit has changed since the analysis. */
+  Optional<WorkspaceEdit> of(List<dev.eoslint.analyzer.fix.TextEdit> edits, Analysis analysis) {
+    Places places = new Places(analysis.revisions(), documents);
     Map<Path, List<TextEdit>> byFile = new TreeMap<>();
-    edits.forEach(
-        edit ->
-            byFile
-                .computeIfAbsent(analysis.pathOf(edit.site()), first -> new ArrayList<>())
-                .add(new TextEdit(analysis.rangeOf(edit.site()), edit.replacement())));
-    return of(byFile);
+    for (var edit : edits) {
+      Path file = analysis.pathOf(edit.site());
+      Range range = Positions.range(edit.site());
+      if (!places.canEdit(file, range)) {
+        return Optional.empty();
+      }
+      byFile
+          .computeIfAbsent(file, first -> new ArrayList<>())
+          .add(new TextEdit(places.follow(file, range), edit.replacement()));
+    }
+    return Optional.of(of(byFile));
   }
 
   private WorkspaceEdit of(Map<Path, List<TextEdit>> byFile) {

@@ -61,7 +61,8 @@ final class CounterexampleDiagnosticsTest {
             new LintSummary(0, 0, 0, true),
             SourceTree.read(new SourceRequest(root, List.of(root), List.of(), words, true)));
     ProjectScope scope = new ProjectScope(root, List.of(root));
-    Analysis analysis = new Analysis(scope, LintSettings.defaults(), result, Map.of(), List.of());
+    Analysis analysis =
+        new Analysis(scope, Pass.FULL, LintSettings.defaults(), result, Map.of(), List.of());
     return new Diagnostics(analysis, new Documents()).of(finding);
   }
 

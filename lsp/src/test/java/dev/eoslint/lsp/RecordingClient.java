@@ -38,6 +38,10 @@ final class RecordingClient implements LanguageClient {
         .toList();
   }
 
+  synchronized List<PublishDiagnosticsParams> published() {
+    return List.copyOf(published);
+  }
+
   List<Diagnostic> diagnostics(Path file) {
     List<PublishDiagnosticsParams> all = publishedFor(file);
     return all.isEmpty() ? List.of() : all.get(all.size() - 1).getDiagnostics();

@@ -4,22 +4,13 @@ import static dev.eoslint.lsp.SampleProject.CONSUMER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.analyzer.lint.Linter;
-import dev.eoslint.analyzer.model.KafkaApplication;
-import dev.eoslint.analyzer.rule.Confidence;
-import dev.eoslint.analyzer.rule.Problem;
-import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleDescription;
-import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.RuleSet;
-import dev.eoslint.analyzer.rule.Severity;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.eclipse.lsp4j.FileChangeType;
 import org.eclipse.lsp4j.InitializeParams;
 import org.eclipse.lsp4j.PublishDiagnosticsParams;
@@ -62,13 +53,13 @@ final class SchedulingTest {
       abandoned.cancel(true);
       assertThat(editor.hover(project.relay(), "package")).isNull();
       assertThat(editor.actionsAtCursor(project.relay(), "package")).isEmpty();
-      int runsBefore = gate.runs.get();
-      gate.released.release();
+      int runsBefore = gate.runs();
+      gate.release();
 
       assertThat(editor.settled().publishedFor(project.relay()))
           .extracting(PublishDiagnosticsParams::getVersion)
           .containsExactly(1, 22);
-      assertThat(gate.runs).hasValue(runsBefore + 1);
+      assertThat(gate.runs()).isEqualTo(runsBefore + 1);
     }
   }
 
@@ -85,7 +76,7 @@ final class SchedulingTest {
       client.await(() -> !client.progress().isEmpty());
       assertThat(client.progress()).containsExactly(WorkDoneProgressKind.begin);
 
-      gate.released.release();
+      gate.release();
       client.await(() -> client.progress().contains(WorkDoneProgressKind.end));
     }
   }
@@ -95,14 +86,14 @@ final class SchedulingTest {
     SampleProject.in(folder);
     try (TestEditor editor = editor()) {
       editor.settled();
-      int runsBefore = gate.runs.get();
+      int runsBefore = gate.runs();
       for (String name : List.of("target/classes/consumer.properties", "README.md", ".git/index")) {
         SampleProject.write(folder.resolve(name), CONSUMER);
         editor.report(folder.resolve(name), FileChangeType.Created);
       }
       editor.settled();
 
-      assertThat(gate.runs).hasValue(runsBefore);
+      assertThat(gate.runs()).isEqualTo(runsBefore);
     }
   }
 
@@ -113,53 +104,14 @@ final class SchedulingTest {
       editor.open(project.relay());
       assertThat(editor.settled().codes(project.relay())).containsExactly("gate");
 
-      gate.failing = true;
+      gate.setFailing(true);
       editor.setText(project.relay(), "class Relay {}");
       assertThat(editor.settled().codes(project.relay())).containsExactly("gate");
       assertThat(editor.client().shown()).singleElement().asString().contains("out of memory");
 
-      gate.failing = false;
-      editor.setText(project.relay(), "class Relay { }");
+      gate.setFailing(false);
+      editor.setText(project.relay(), "final class Relay {}");
       assertThat(editor.settled().codes(project.relay())).isEmpty();
-    }
-  }
-
-  @RuleInfo(
-      name = "gate",
-      title = "Every producer",
-      since = "0.1.0",
-      severity = Severity.WARNING,
-      confidence = Confidence.HIGH,
-      tags = {})
-  private static final class GateRule implements Rule {
-
-    private final AtomicInteger runs = new AtomicInteger();
-    private final Semaphore toHold = new Semaphore(0);
-    private final Semaphore held = new Semaphore(0);
-    private final Semaphore released = new Semaphore(0);
-    private volatile boolean failing;
-
-    void holdNextRun() {
-      toHold.release();
-    }
-
-    void awaitHeld() throws InterruptedException {
-      assertThat(held.tryAcquire(RecordingClient.PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
-    }
-
-    @Override
-    public List<Problem> judge(KafkaApplication application) {
-      runs.incrementAndGet();
-      if (failing) {
-        throw new OutOfMemoryError();
-      }
-      if (toHold.tryAcquire()) {
-        held.release();
-        released.acquireUninterruptibly();
-      }
-      return application.producers().stream()
-          .map(producer -> Problem.at(producer.creation(), "Here is a producer."))
-          .toList();
     }
   }
 }

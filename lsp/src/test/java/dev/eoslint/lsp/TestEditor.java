@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.analyzer.source.SourceText;
+import dev.eoslint.reports.cache.ResultCache;
 import dev.eoslint.rules.BuiltInRules;
 import java.io.IOException;
 import java.net.URI;
@@ -49,6 +50,7 @@ import org.eclipse.lsp4j.TextEdit;
 import org.eclipse.lsp4j.VersionedTextDocumentIdentifier;
 import org.eclipse.lsp4j.WorkspaceClientCapabilities;
 import org.eclipse.lsp4j.WorkspaceFolder;
+import org.eclipse.lsp4j.jsonrpc.Endpoint;
 import org.eclipse.lsp4j.jsonrpc.Launcher;
 import org.eclipse.lsp4j.jsonrpc.messages.Either;
 import org.eclipse.lsp4j.launch.LSPLauncher;
@@ -67,13 +69,18 @@ final class TestEditor implements AutoCloseable {
   private final Pipe toClient = Pipe.open();
   private final CompletableFuture<Boolean> served;
   private final LanguageServer server;
+  private final Endpoint remote;
 
   TestEditor(Linter linter, InitializeParams params) throws IOException {
+    this(new Backend(linter, ResultCache.OFF, () -> {}), params);
+  }
+
+  TestEditor(Backend backend, InitializeParams params) throws IOException {
     served =
         CompletableFuture.supplyAsync(
             () ->
                 Server.serve(
-                    linter,
+                    backend,
                     "1.0",
                     Channels.newInputStream(toServer.source()),
                     Channels.newOutputStream(toClient.sink())),
@@ -86,6 +93,7 @@ final class TestEditor implements AutoCloseable {
             threads,
             null);
     Future<Void> unused = launcher.startListening();
+    remote = launcher.getRemoteEndpoint();
     server = launcher.getRemoteProxy();
     assertThat(get(server.initialize(params)).getServerInfo().getName()).isEqualTo("eoslint");
     server.initialized(new InitializedParams());
@@ -132,7 +140,17 @@ final class TestEditor implements AutoCloseable {
 
   /** Returns the client once the server has published the effects of all earlier messages. */
   RecordingClient settled() {
-    assertThat(get(requestFixAll(Path.of("elsewhere").toAbsolutePath()))).isEmpty();
+    assertThat(get(remote.request("eoslint/awaitIdle", null))).isNull();
+    return client;
+  }
+
+  /**
+   * Returns the client once the server has handled all earlier messages, with no wait for a run.
+   */
+  RecordingClient synced() {
+    HoverParams nowhere =
+        new HoverParams(new TextDocumentIdentifier("untitled:1"), new Position(0, 0));
+    assertThat(get(server.getTextDocumentService().hover(nowhere))).isNull();
     return client;
   }
 

@@ -1,0 +1,61 @@
+package dev.eoslint.lsp;
+
+import dev.eoslint.analyzer.fix.Fix;
+import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.rule.Severity;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.eclipse.lsp4j.Diagnostic;
+import org.eclipse.lsp4j.Range;
+
+/**
+ * A diagnostic at its present place.
+ *
+ * @param origin empty if it is no finding, or comes from the result cache
+ */
+record Marker(Path file, Diagnostic diagnostic, Optional<Origin> origin) {
+
+  /** A finding, and the run that it is from. */
+  record Origin(Analysis analysis, Finding finding) {
+    Optional<Fix> fix() {
+      return analysis.result().fixes().of(finding);
+    }
+
+    boolean isInFixAll() {
+      return fix().filter(fix -> FixAll.includes(fix, finding.site().file())).isPresent();
+    }
+  }
+
+  Marker(Path file, Diagnostic diagnostic) {
+    this(file, diagnostic, Optional.empty());
+  }
+
+  Optional<Fix> fix() {
+    return origin.flatMap(Origin::fix);
+  }
+
+  String code() {
+    return diagnostic.getCode().getLeft();
+  }
+
+  boolean meets(Range range) {
+    return Positions.meet(diagnostic.getRange(), range);
+  }
+
+  boolean isDecidedBy(Pass pass) {
+    Severity severity =
+        switch (diagnostic.getSeverity()) {
+          case Error -> Severity.ERROR;
+          case Warning -> Severity.WARNING;
+          case Information, Hint -> Severity.INFO;
+        };
+    return pass.decides(file, code(), severity);
+  }
+
+  /** Returns whether two runs mean the same finding, though they may weigh it differently. */
+  boolean isVersionOf(Marker other) {
+    return code().equals(other.code())
+        && file.equals(other.file)
+        && diagnostic.getRange().equals(other.diagnostic.getRange());
+  }
+}
