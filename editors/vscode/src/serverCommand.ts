@@ -28,6 +28,9 @@ const NO_GC_LOG = ["-XX:-PrintGC", "-XX:-PrintGCDetails"];
  */
 const JAVA_OPTIONS = ["-Xlog:disable", ...NO_GC_LOG, "-XX:+DisplayVMOutputToStderr"];
 
+/** As in the launchers: the optimizing compiler costs more time than it saves. */
+const FAST_COMPILER = "-XX:TieredStopAtLevel=1";
+
 /**
  * Java warns of options such as -Xloggc in two variables before it reads the command line, and reads
  * the third after it.
@@ -53,7 +56,7 @@ export function serverCommand(settings: Settings, host: Host): ServerCommand {
   if (program.endsWith(".jar")) {
     return {
       command: javaHome ? paths.join(javaHome, "bin", "java") : "java",
-      args: [...JAVA_OPTIONS, ...settings.javaOptions, "-jar", absolute(program), "lsp"],
+      args: [...JAVA_OPTIONS, FAST_COMPILER, ...settings.javaOptions, "-jar", absolute(program), "lsp"],
       options: { cwd, env: withoutJavaLog(host.env), shell: false },
     };
   }

@@ -27,6 +27,15 @@ void test("prefers the Java of the settings to JAVA_HOME", () => {
   assert.equal(serverCommand({ ...defaults, javaHome: "/jdk21" }, host).command, "/jdk21/bin/java");
 });
 
+void test("uses the fast compiler, unless a later option of the user says otherwise", () => {
+  const { args } = serverCommand({ ...defaults, javaOptions: ["-XX:TieredStopAtLevel=4"] }, linux);
+
+  assert.deepEqual(
+    args.filter((arg) => arg.includes("Tiered")),
+    ["-XX:TieredStopAtLevel=1", "-XX:TieredStopAtLevel=4"],
+  );
+});
+
 void test("finds a relative jar in the workspace", () => {
   const { args } = serverCommand({ ...defaults, path: "my.jar", javaOptions: ["-Xmx2g"] }, linux);
 

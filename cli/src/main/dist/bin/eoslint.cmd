@@ -28,9 +28,6 @@ if "%~1"=="--prepare" goto prepare
 set collector="@%libraries%\collector.options"
 set "sharing="
 if exist "%archive%" for %%F in ("%archive%") do if not "%%~zF"=="0" set sharing="-XX:SharedArchiveFile=%%~fF"
-rem The language server runs long enough for the optimizing compiler to pay off.
-set "compiler="
-if "%~1"=="lsp" set "compiler=-XX:TieredStopAtLevel=4"
 
 rem Java logs to standard output, where a report may go, and jvm.options cannot stop all of that: Java
 rem has by then warned of options such as -Xloggc in the first two variables, and reads the third later.
@@ -44,18 +41,17 @@ setlocal DisableDelayedExpansion
 
 rem Gives up the options that only save time until Java starts. Only Java can tell which of them go with
 rem the user's, since those may be in files. If it does not start, it exits with 1, the code for findings.
-"%java%" "@%options%" %collector% %compiler% %sharing% %EOSLINT_JAVA_OPTIONS% --dry-run -jar "%jar%" >nul 2>&1
+"%java%" "@%options%" %collector% %sharing% %EOSLINT_JAVA_OPTIONS% --dry-run -jar "%jar%" >nul 2>&1
 if %ERRORLEVEL% equ 0 goto run
 set "collector="
-"%java%" "@%options%" %compiler% %sharing% %EOSLINT_JAVA_OPTIONS% --dry-run -jar "%jar%" >nul 2>&1
+"%java%" "@%options%" %sharing% %EOSLINT_JAVA_OPTIONS% --dry-run -jar "%jar%" >nul 2>&1
 if %ERRORLEVEL% equ 0 goto run
-set "compiler="
 set "sharing="
 "%java%" "@%options%" %EOSLINT_JAVA_OPTIONS% --dry-run -jar "%jar%" 1>&2
 if %ERRORLEVEL% neq 0 goto noStart
 
 :run
-"%java%" "@%options%" %collector% %compiler% %sharing% %EOSLINT_JAVA_OPTIONS% -jar "%jar%" %*
+"%java%" "@%options%" %collector% %sharing% %EOSLINT_JAVA_OPTIONS% -jar "%jar%" %*
 exit /b %ERRORLEVEL%
 
 :prepare
