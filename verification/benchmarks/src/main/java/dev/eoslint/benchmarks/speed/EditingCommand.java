@@ -1,6 +1,5 @@
 package dev.eoslint.benchmarks.speed;
 
-import dev.eoslint.benchmarks.ChildProcess;
 import dev.eoslint.benchmarks.TextTable;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -14,26 +13,24 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Random;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Measures the language server against a cold run of the command. */
+/** Measures the language server against a cold run of PMD. */
 @Command(
     name = "editing",
-    description = "Measures the time from an edit to its diagnostics, and the server's heap.",
+    description = "Measures how long an editor waits for the language server, beside PMD.",
     mixinStandardHelpOptions = true)
 public final class EditingCommand implements Callable<Integer> {
 
-  private static final int WARM_UP_EDITS = 5;
+  /** Lets the full pass get well under way before it is cancelled. */
+  private static final Duration HEAD_START = Duration.ofMillis(300);
 
   private final PrintWriter out;
-  private final Random random = new Random(1);
+  private final Map<Wait, List<Double>> seconds = new EnumMap<>(Wait.class);
 
   @Parameters(paramLabel = "TREE", description = "The project to edit. No file is written.")
   private Path tree = Path.of("");
@@ -41,20 +38,31 @@ public final class EditingCommand implements Callable<Integer> {
   @Option(names = "--eoslint", required = true, description = "The launcher of eoslint.")
   private Path eoslint = Path.of("");
 
-  @Option(names = "--files", description = "Files to edit of each kind. Default: 10.")
-  private int files = 10;
+  @Option(names = "--pmd", required = true, description = "The folder with PMD's libraries.")
+  private Path pmd = Path.of("");
 
-  @Option(names = "--edits", description = "Edits of each file. Default: 2.")
-  private int edits = 2;
+  @Option(names = "--pmd-rule", required = true, description = "PMD's rule set.")
+  private Path pmdRule = Path.of("");
 
-  private enum Kind {
-    KAFKA_JAVA("Java that names a Kafka package"),
-    OTHER_JAVA("Other Java"),
-    CONFIGURATION("Configuration that mentions Kafka");
+  @Option(names = "--rounds", description = "Cold starts of PMD and the server. Default: 3.")
+  private int rounds = 3;
+
+  @Option(names = "--edits", description = "Edits of each kind. Default: 5.")
+  private int edits = 5;
+
+  private enum Wait {
+    OPEN("Open to the four checks"),
+    FULL("Open to all findings"),
+    LISTENER("Listener to the four checks"),
+    SETTING("Setting to the four checks"),
+    COMMENT("Comment"),
+    CANCELLATION("Cancellation"),
+    SAVE("Save right after an edit"),
+    RESTART("Restart to the last result");
 
     private final String label;
 
-    Kind(String label) {
+    Wait(String label) {
       this.label = label;
     }
   }
@@ -72,87 +80,115 @@ public final class EditingCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     Path root = tree.toRealPath();
-    Map<Kind, List<Path>> candidates = candidates(root);
-    double cold = coldRun(root);
-    TextTable table =
-        new TextTable(
-            1, "Edited file", "Edits", "Median s", "Slowest s", "Cold / median", "Heap MiB");
-    try (EditorClient editor = new EditorClient(eoslint, root)) {
-      time(editor, candidates.values().iterator().next().get(0), WARM_UP_EDITS);
-      out.printf(Locale.ROOT, "Cold run %.1f s; heap %.1f MiB at first%n", cold, editor.liveHeap());
-      for (Map.Entry<Kind, List<Path>> kind : candidates.entrySet()) {
-        List<Path> pool = kind.getValue();
-        List<Double> seconds = new ArrayList<>();
-        for (int index = 0; index < files; index++) {
-          seconds.addAll(time(editor, pool.get(random.nextInt(pool.size())), edits));
-        }
-        double median = Statistics.median(seconds);
-        table.row(
-            kind.getKey().label,
-            seconds.size(),
-            number(median),
-            number(Collections.max(seconds)),
-            number(cold / median),
-            number(editor.liveHeap()));
+
+    EditedFile listener = EditedFile.listenerIn(root);
+    EditedFile settings = EditedFile.settingsOf(listener);
+    out.printf(
+        "Editing %s and %s%n", root.relativize(listener.path()), root.relativize(settings.path()));
+    Competitor rival = Pmd.competitor(SpeedReport.PMD, pmd, pmdRule, "--no-cache");
+    double cold = Race.run(List.of(rival), root, rounds).values().iterator().next().median();
+    Path scratch = Files.createTempDirectory("eoslint-editing");
+    try {
+      for (int round = 0; round < rounds; round++) {
+        openAndCancel(root, scratch.resolve("round-" + round), listener);
       }
+      openAndEdit(root, scratch, listener, settings);
+      for (int round = 0; round < rounds; round++) {
+        restart(root, scratch, listener);
+      }
+    } finally {
+      Copies.delete(scratch);
     }
-    out.print(table.render());
-    out.flush();
+    TextTable table = new TextTable(1, "Wait", "Samples", "Median s", "Slowest s", "Median / PMD");
+    seconds.forEach(
+        (wait, samples) ->
+            table.row(
+                wait.label,
+                samples.size(),
+                number(Statistics.median(samples)),
+                number(Collections.max(samples)),
+                number(Statistics.median(samples) / cold)));
+    out.printf("PMD, cold: %s s%n%s", number(cold), table.render());
     return 0;
   }
 
-  private double coldRun(Path root) throws IOException, InterruptedException {
-    List<String> command =
-        List.of(eoslint.toString(), "--no-cache", "--fail-on", "never", root.toString());
-    List<Double> seconds = new ArrayList<>();
-    for (int round = 0; round < 3; round++) {
-      seconds.add(ChildProcess.run(command, root, Duration.ofMinutes(10)).wall().toMillis() / 1e3);
-    }
-    return Statistics.median(seconds);
-  }
-
-  /** Each edit moves all lines of the file. The last one restores it, as closing would. */
-  private static List<Double> time(EditorClient editor, Path file, int edits)
+  private void openAndCancel(Path root, Path cache, EditedFile listener)
       throws IOException, InterruptedException {
-    String text = text(file);
-    editor.open(file, text);
-    List<Double> seconds = new ArrayList<>();
-    for (int blankLines = edits - 1; blankLines >= 0; blankLines--) {
-      seconds.add(editor.edit(file, "\n".repeat(blankLines) + text));
-    }
-    editor.close(file);
-    return seconds;
-  }
-
-  private static Map<Kind, List<Path>> candidates(Path root) throws IOException {
-    Map<Kind, List<Path>> byKind = new EnumMap<>(Kind.class);
-    try (Stream<Path> all = Files.walk(root)) {
-      for (Path file : all.filter(Files::isRegularFile).sorted().toList()) {
-        kindOf(file)
-            .ifPresent(kind -> byKind.computeIfAbsent(kind, first -> new ArrayList<>()).add(file));
+    long start = System.nanoTime();
+    try (EditorClient editor = new EditorClient(eoslint, root, cache)) {
+      editor.open(listener.path(), listener.text());
+      editor.awaitAnswer();
+      note(Wait.OPEN, start);
+      Thread.sleep(HEAD_START.toMillis());
+      if (editor.isInFirstRun()) {
+        start = System.nanoTime();
+        editor.edit(listener.path(), listener.changed(0));
+        editor.awaitEndOfFirstRun();
+        note(Wait.CANCELLATION, start);
       }
     }
-    if (byKind.isEmpty()) {
-      throw new IllegalArgumentException("There is nothing to edit below src/main in " + root);
-    }
-    return byKind;
   }
 
-  private static Optional<Kind> kindOf(Path file) throws IOException {
-    String path = file.toUri().getPath();
-    if (path.matches(".*/src/main/.*\\.java")) {
-      return Optional.of(text(file).contains(".kafka.") ? Kind.KAFKA_JAVA : Kind.OTHER_JAVA);
+  /** As in real typing, each edit meets the full pass of the one before. */
+  private void openAndEdit(Path root, Path cache, EditedFile listener, EditedFile settings)
+      throws IOException, InterruptedException {
+    long start = System.nanoTime();
+    try (EditorClient editor = new EditorClient(eoslint, root, cache)) {
+      editor.open(settings.path(), settings.text());
+      editor.open(listener.path(), listener.text());
+      editor.awaitIdle();
+      note(Wait.FULL, start);
+      out.printf(
+          Locale.ROOT,
+          "First run: %.1f CPU s, live heap %.0f MiB%n",
+          editor.cpuSeconds(),
+          editor.liveHeap());
+      for (int edit = 1; edit <= edits; edit++) {
+        time(Wait.COMMENT, editor, listener, "// A comment.\n".repeat(edit) + listener.text());
+      }
+      for (int edit = 1; edit <= edits; edit++) {
+        time(Wait.LISTENER, editor, listener, listener.changed(edit));
+        time(Wait.SETTING, editor, settings, settings.changed(edit));
+      }
+      out.printf(
+          Locale.ROOT,
+          "With the edits: %.1f CPU s, live heap %.0f MiB%n",
+          editor.cpuSeconds(),
+          editor.liveHeap());
+      for (int edit = 1; edit <= edits; edit++) {
+        start = System.nanoTime();
+        editor.edit(listener.path(), listener.changed(edits + edit));
+        editor.fixOnSave(listener.path());
+        note(Wait.SAVE, start);
+      }
     }
-    return path.matches(".*/src/main/.*\\.(properties|ya?ml)") && text(file).contains("kafka")
-        ? Optional.of(Kind.CONFIGURATION)
-        : Optional.empty();
   }
 
-  private static String text(Path file) throws IOException {
-    return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+  private void restart(Path root, Path cache, EditedFile listener)
+      throws IOException, InterruptedException {
+    long start = System.nanoTime();
+    try (EditorClient editor = new EditorClient(eoslint, root, cache)) {
+      editor.open(listener.path(), listener.text());
+      editor.awaitAnyDiagnostics();
+      note(Wait.RESTART, start);
+    }
+  }
+
+  private void time(Wait wait, EditorClient editor, EditedFile file, String text)
+      throws InterruptedException {
+    long start = System.nanoTime();
+    editor.edit(file.path(), text);
+    editor.awaitAnswer();
+    note(wait, start);
+  }
+
+  private void note(Wait wait, long start) {
+    seconds
+        .computeIfAbsent(wait, first -> new ArrayList<>())
+        .add((System.nanoTime() - start) / 1e9);
   }
 
   private static String number(double value) {
-    return String.format(Locale.ROOT, "%.2f", value);
+    return String.format(Locale.ROOT, "%.3f", value);
   }
 }

@@ -1,7 +1,6 @@
 package dev.eoslint.benchmarks.speed;
 
 import dev.eoslint.benchmarks.ChildProcess;
-import dev.eoslint.benchmarks.ChildProcess.Outcome;
 import dev.eoslint.benchmarks.speed.SpeedReport.Step;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -143,9 +142,9 @@ public final class SpeedCommand implements Callable<Integer> {
     }
     if (pmd.isPresent() && pmdRule.isPresent()) {
       Competitor cached =
-          pmd(SpeedReport.PMD_CACHED, pmd.get(), pmdRule.get(), "--cache=" + pmdCache);
+          Pmd.competitor(SpeedReport.PMD_CACHED, pmd.get(), pmdRule.get(), "--cache=" + pmdCache);
       Race.warmUp(cached, root);
-      competitors.add(pmd(SpeedReport.PMD, pmd.get(), pmdRule.get(), "--no-cache"));
+      competitors.add(Pmd.competitor(SpeedReport.PMD, pmd.get(), pmdRule.get(), "--no-cache"));
       competitors.add(cached);
     }
     return Race.run(competitors, root, rounds);
@@ -181,7 +180,7 @@ public final class SpeedCommand implements Callable<Integer> {
         new Competitor(
             SpeedReport.SCAN,
             List.of(
-                java(),
+                Competitor.java(),
                 "-Xshare:auto",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
@@ -191,7 +190,7 @@ public final class SpeedCommand implements Callable<Integer> {
             Set.of(0)));
     competitors.add(eoslint());
     if (pmd.isPresent() && pmdRule.isPresent()) {
-      competitors.add(pmd(SpeedReport.PMD, pmd.get(), pmdRule.get(), "--no-cache"));
+      competitors.add(Pmd.competitor(SpeedReport.PMD, pmd.get(), pmdRule.get(), "--no-cache"));
     }
     return competitors;
   }
@@ -218,37 +217,5 @@ public final class SpeedCommand implements Callable<Integer> {
         Stream.concat(Stream.of(eoslint.toAbsolutePath().toString()), Stream.of(arguments))
             .toList(),
         Set.of(0, 3));
-  }
-
-  private static Competitor pmd(String name, Path libraries, Path rule, String cacheOption) {
-    return new Competitor(
-        name,
-        List.of(
-            java(),
-            "-cp",
-            libraries.toAbsolutePath() + "/*",
-            "net.sourceforge.pmd.cli.PmdCli",
-            "check",
-            "--rulesets",
-            rule.toAbsolutePath().toString(),
-            cacheOption,
-            "--no-progress",
-            "--format",
-            "text",
-            "--dir"),
-        SpeedCommand::pmdIsDone);
-  }
-
-  /**
-   * PMD ends with 4 when it finds something, and with 5 when it could not parse something. Where it
-   * could not resolve a type it ends with 1, as it does when it fails, but sums its work up.
-   */
-  private static boolean pmdIsDone(Outcome outcome) {
-    return Set.of(0, 4, 5).contains(outcome.exitCode())
-        || (outcome.exitCode() == 1 && outcome.errors().contains("processing error"));
-  }
-
-  private static String java() {
-    return Path.of(System.getProperty("java.home"), "bin", "java").toString();
   }
 }
