@@ -30,7 +30,7 @@ public final class IdMap<V> {
   private static final int TAGS = WIDTH;
 
   /** Selects every value, tagged or not. */
-  private static final long ALL = 0;
+  static final long ALL = 0;
 
   /** Branches and, in the lowest ones, values; {@code null} where there is none. */
   private final Object[] root;

@@ -119,8 +119,8 @@ final class IdMapTest {
 
   @Test
   void valuesAreFound() {
-    assertThat(of(3, 70, 5000).anyMatch("v5000"::equals)).isTrue();
-    assertThat(of(3, 70, 5000).anyMatch("v4"::equals)).isFalse();
+    assertThat(of(3, 70, 5000).anyMatch(IdMap.ALL, "v5000"::equals)).isTrue();
+    assertThat(of(3, 70, 5000).anyMatch(IdMap.ALL, "v4"::equals)).isFalse();
   }
 
   @ParameterizedTest

@@ -59,6 +59,13 @@ final class Race {
     measure(competitor, tree, new Series());
   }
 
+  /** Returns the seconds of one run. */
+  static double once(Competitor competitor, Path tree) throws IOException, InterruptedException {
+    Series series = new Series();
+    measure(competitor, tree, series);
+    return series.median();
+  }
+
   private static void measure(Competitor competitor, Path tree, Series series)
       throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(competitor.command());

@@ -55,6 +55,12 @@ public final class SpeedCommand implements Callable<Integer> {
       description = "A folder with the listed public trees, each as owner+name, to measure too.")
   private Optional<Path> publicTrees = Optional.empty();
 
+  @Option(
+      names = "--gate",
+      paramLabel = "FOLDER",
+      description = "Only time the gate and PMD, once on each tree in this folder.")
+  private Optional<Path> gated = Optional.empty();
+
   @Option(names = "--rounds", description = "Rounds, at least 5. Default: 5.")
   private int rounds = LEAST_ROUNDS;
 
@@ -89,6 +95,10 @@ public final class SpeedCommand implements Callable<Integer> {
     Path work = Files.createTempDirectory("eoslint-speed");
     try {
       prepare(List.of(eoslint.toAbsolutePath().toString()), work, out);
+      if (gated.isPresent()) {
+        sweep(gated.get());
+        return 0;
+      }
       Path service = work.resolve("service");
       new ServiceGenerator(files, kafkaFiles).write(service);
       if (!withoutService) {
@@ -107,6 +117,22 @@ public final class SpeedCommand implements Callable<Integer> {
       Copies.delete(work);
     }
     return 0;
+  }
+
+  private void sweep(Path folder) throws IOException, InterruptedException {
+    if (pmd.isEmpty() || pmdRule.isEmpty()) {
+      throw new IllegalArgumentException("--gate needs PMD.");
+    }
+    new GateSweep(
+            eoslint(
+                SpeedReport.EOSLINT,
+                "check",
+                "--no-cache",
+                "--fail-on=never",
+                "--min-severity=warning"),
+            Pmd.competitor(SpeedReport.PMD, pmd.get(), pmdRule.get(), "--no-cache"),
+            out)
+        .over(folder);
   }
 
   private void racePublic(Path folder, Path work) throws IOException, InterruptedException {
