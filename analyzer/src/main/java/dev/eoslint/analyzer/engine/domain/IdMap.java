@@ -268,11 +268,10 @@ public final class IdMap<V> {
       Object entry = branch[index];
       Object other = beside == null ? null : beside[index];
       int id = prefix | index << shift;
-      if (entry == null || entry == other || !selects(tags, entry)) {
-        continue;
-      } else if (shift == 0) {
+      boolean wanted = entry != null && entry != other && selects(tags, entry);
+      if (wanted && shift == 0) {
         entries.take(id, value(entry));
-      } else {
+      } else if (wanted) {
         forEach((Object[]) entry, (Object @Nullable []) other, shift - BITS, id, tags, entries);
       }
     }
