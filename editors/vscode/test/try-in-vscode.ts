@@ -44,6 +44,7 @@ function prepare() {
   writeJson(path.join(project, ".vscode", "settings.json"), { "eoslint.path": "missing.jar" });
   writeJson(path.join(userData, "User", "settings.json"), {
     "chat.disableAIFeatures": true,
+    "editor.codeActionsOnSave": { "source.fixAll.eoslint": "explicit" },
     "editor.minimap.enabled": false,
     "extensions.autoCheckUpdates": false,
     "extensions.ignoreRecommendations": true,
@@ -104,6 +105,16 @@ async function tryExtension(page: Page, screenshot?: string) {
   await show("auto-commit-in-transactional-loop", "enable.auto.commit=true");
   console.log("ok: a Problems entry and a squiggle, in Restricted Mode");
 
+  await page.keyboard.press("Control+Shift+Enter");
+  await page.keyboard.type("# Offsets.");
+  await problem("auto-commit-in-transactional-loop").filter({ hasText: "[Ln 5," }).waitFor();
+  await page.keyboard.press("Control+S");
+  await code("enable.auto.commit=false").waitFor();
+  await problem("auto-commit-in-transactional-loop").waitFor({ state: "detached" });
+  console.log("ok: a comment moves the finding, and a save fixes it");
+
+  await page.keyboard.press("Control+Z");
+  await show("auto-commit-in-transactional-loop", "enable.auto.commit=true");
   await chooseQuickFix(page, /^\s*Set /, screenshot);
   await code("enable.auto.commit=false").waitFor();
   await problem("auto-commit-in-transactional-loop").waitFor({ state: "detached" });
@@ -122,6 +133,7 @@ async function main() {
   const codeServer = program("code-server", "CODE_SERVER");
   const env = {
     ...process.env,
+    EOSLINT_CACHE: path.join(scratch, "cache"),
     // An empty gallery keeps VS Code from asking any marketplace.
     EXTENSIONS_GALLERY: "{}",
     // conda-forge's launcher takes the first Node.js on the PATH, but needs the one beside it.

@@ -36,7 +36,7 @@ record Analysis(
   private static final Pattern OWN_LINE = Pattern.compile("\\blines? \\d");
 
   boolean isFull() {
-    return pass.equals(Pass.FULL);
+    return pass.equals(Pass.Full.PASS);
   }
 
   Path pathOf(Site site) {

@@ -14,8 +14,6 @@ import java.util.stream.Stream;
 /** How much of a project one run looks at. */
 sealed interface Pass {
 
-  Pass FULL = new Full();
-
   LintSettings narrow(LintSettings settings, RuleCatalogue catalogue);
 
   /** Returns whether it analyzes the applications that read a file. */
@@ -37,7 +35,9 @@ sealed interface Pass {
   }
 
   /** All that {@code eoslint check} reports. */
-  record Full() implements Pass {
+  enum Full implements Pass {
+    PASS;
+
     @Override
     public LintSettings narrow(LintSettings settings, RuleCatalogue catalogue) {
       return settings;

@@ -181,7 +181,8 @@ final class Project {
   private Revision toAnalyze(Path file, Revision latest) {
     boolean exact =
         written.contains(file)
-            && (!done.contains(Pass.FULL) || findings.newest().orElseThrow().citesLineOf(file));
+            && (!done.contains(Pass.Full.PASS)
+                || findings.newest().orElseThrow().citesLineOf(file));
     return isSettingsFile(file) ? latest : latest.document().toAnalyze(latest, exact);
   }
 

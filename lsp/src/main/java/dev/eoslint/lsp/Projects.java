@@ -66,7 +66,7 @@ final class Projects {
       }
       listener.checked(known());
     }
-    activeFirst(snapshot).forEach(project -> run(project, Pass.FULL, cancelled, listener));
+    activeFirst(snapshot).forEach(project -> run(project, Pass.Full.PASS, cancelled, listener));
     listener.checked(known());
   }
 
@@ -96,7 +96,7 @@ final class Projects {
         () -> {
           if (project.run(pass, cancelled)) {
             listener.found(known());
-            if (pass.equals(Pass.FULL)) {
+            if (pass.equals(Pass.Full.PASS)) {
               listener.completed(project.entry());
             }
           }

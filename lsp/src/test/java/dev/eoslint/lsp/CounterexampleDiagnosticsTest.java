@@ -62,7 +62,7 @@ final class CounterexampleDiagnosticsTest {
             SourceTree.read(new SourceRequest(root, List.of(root), List.of(), words, true)));
     ProjectScope scope = new ProjectScope(root, List.of(root));
     Analysis analysis =
-        new Analysis(scope, Pass.FULL, LintSettings.defaults(), result, Map.of(), List.of());
+        new Analysis(scope, Pass.Full.PASS, LintSettings.defaults(), result, Map.of(), List.of());
     return new Diagnostics(analysis, new Documents()).of(finding);
   }
 
