@@ -25,6 +25,12 @@ public final class CallStack {
    */
   public record Enclosing(Statement statement, Site call, MethodSymbol method) {
 
+    /** Returns whether the call is in the {@code finally} block of this statement. */
+    public boolean isInFinally() {
+      return statement instanceof Statement.Try attempt
+          && attempt.finallyBlock().filter(block -> block.site().contains(call)).isPresent();
+    }
+
     /** Returns the handlers of this statement after which the code can go on if the call fails. */
     public Stream<Statement.Catch> recoveringHandlers() {
       return statement instanceof Statement.Try attempt && attempt.body().site().contains(call)

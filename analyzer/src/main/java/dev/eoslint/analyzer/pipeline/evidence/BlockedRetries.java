@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.pipeline.evidence;
 
 import dev.eoslint.analyzer.checker.program.Container;
 import dev.eoslint.analyzer.dialect.effect.guard.UnitOfWork;
+import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.facts.CallMeanings.Place;
 import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.facts.FlowFacts;
@@ -13,6 +14,7 @@ import dev.eoslint.analyzer.pipeline.program.Accesses;
 import dev.eoslint.analyzer.pipeline.program.FlowCode;
 import dev.eoslint.analyzer.pipeline.search.Search;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -20,6 +22,9 @@ import java.util.function.Predicate;
  * unique key.
  */
 record BlockedRetries(FlowCode code, Search search) {
+
+  private static final Set<String> SUPERTYPES_OF_VIOLATION =
+      Set.of("Throwable", "Exception", "RuntimeException", "DataAccessException", "SQLException");
 
   void addTo(FlowFacts flows) {
     code.events(event -> blocksRetry(event, flows))
@@ -32,6 +37,7 @@ record BlockedRetries(FlowCode code, Search search) {
   private boolean blocksRetry(Event event, FlowFacts flows) {
     return event.what() instanceof Event.Judged
         && code.trace().meanings().isUncheckedInsert(Place.of(event.site(), event.frame()))
+        && !recovers(event)
         && Accesses.effectOf(event)
             .map(flows::withGuard)
             .filter(effect -> effect.basis() == Basis.CODE && effect.failsOnRetry())
@@ -57,6 +63,13 @@ record BlockedRetries(FlowCode code, Search search) {
                     .map(
                         batch ->
                             blocked(batch.site(), "the other records of the batch fail with it")));
+  }
+
+  private static boolean recovers(Event insert) {
+    return CallStack.around(insert.site(), insert.frame()).stream()
+        .flatMap(CallStack.Enclosing::recoveringHandlers)
+        .flatMap(handler -> handler.types().stream())
+        .anyMatch(caught -> SUPERTYPES_OF_VIOLATION.contains(caught.simpleName()));
   }
 
   private static boolean commitsLater(Event write, Event insert) {

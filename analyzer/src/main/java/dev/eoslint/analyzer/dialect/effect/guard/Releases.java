@@ -72,12 +72,8 @@ final class Releases {
       if (level.statement() instanceof Statement.If choice
           && onKey.stream().noneMatch(choice.site()::contains)) {
         return false;
-      } else if (level.statement() instanceof Statement.Try attempt
-          && attempt
-              .finallyBlock()
-              .filter(block -> block.site().contains(level.call()))
-              .isPresent()) {
-        return !delete.frame().handlesException();
+      } else if (level.isInFinally()) {
+        return true;
       }
     }
     return false;
