@@ -136,12 +136,12 @@ final class ConsumerSemantics {
       }
       case "commitSync", "commitAsync" -> commits.commit(consumer, invocation);
       case "beginningOffsets",
-              "committed",
-              "endOffsets",
-              "listTopics",
-              "offsetsForTimes",
-              "partitionsFor",
-              "position" ->
+          "committed",
+          "endOffsets",
+          "listTopics",
+          "offsetsForTimes",
+          "partitionsFor",
+          "position" ->
           facts.client(consumer).ifPresent(ClientFact::markQuerying);
       default -> {
         // Other calls do not change what is followed.
