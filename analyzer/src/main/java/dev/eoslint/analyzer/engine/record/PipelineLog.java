@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 public final class PipelineLog {
   private final List<Recording> recordings;
   private final Set<Site> otherLoops;
+  private final Map<Site, Boolean> reached = new HashMap<>();
 
   /** All sites of a method share its call paths. */
   private final Map<List<CallStep>, Boolean> ownPaths = new HashMap<>();
@@ -74,8 +75,11 @@ public final class PipelineLog {
 
   /** Returns whether the call or the condition at a site was evaluated. */
   boolean reaches(Site site) {
-    return visits(site).findAny().isPresent()
-        || at(site, log -> log.selectors).findAny().isPresent();
+    return reached.computeIfAbsent(
+        site,
+        first ->
+            visits(site).findAny().isPresent()
+                || at(site, log -> log.selectors).findAny().isPresent());
   }
 
   /** Returns the outcome of a condition, or whether a case is entered, if it never differed. */

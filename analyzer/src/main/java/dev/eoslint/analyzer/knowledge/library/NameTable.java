@@ -37,11 +37,12 @@ final class NameTable {
   /** Returns the part of a table that stands under {@code heading}, by the plain names. */
   static <T> Map<String, T> under(String heading, Map<String, T> table) {
     String prefix = key(heading, "");
-    return table.entrySet().stream()
-        .filter(row -> row.getKey().startsWith(prefix))
-        .collect(
-            Collectors.toUnmodifiableMap(
-                row -> row.getKey().substring(prefix.length()), Map.Entry::getValue));
+    return Collections.unmodifiableMap(
+        table.entrySet().stream()
+            .filter(row -> row.getKey().startsWith(prefix))
+            .collect(
+                Collectors.toMap(
+                    row -> row.getKey().substring(prefix.length()), Map.Entry::getValue)));
   }
 
   /** Returns the parts of a table by their headings, so that a lookup need not join two names. */

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -37,7 +38,7 @@ final class NameRow {
 
   private NameRow(Map<String, List<String>> fields) {
     this.fields = fields;
-    this.words = Set.copyOf(words());
+    this.words = new HashSet<>(words());
     this.partial = fields.containsKey("contains");
   }
 
