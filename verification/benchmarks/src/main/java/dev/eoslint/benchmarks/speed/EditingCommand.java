@@ -38,6 +38,10 @@ public final class EditingCommand implements Callable<Integer> {
   @Option(names = "--eoslint", required = true, description = "The launcher of eoslint.")
   private Path eoslint = Path.of("");
 
+  @SuppressWarnings("unused") // Scripts written against the release may still pass it.
+  @Option(names = "--files", description = "Has no effect. For more samples, use --edits.")
+  private int files;
+
   @Option(names = "--pmd", required = true, description = "The folder with PMD's libraries.")
   private Path pmd = Path.of("");
 

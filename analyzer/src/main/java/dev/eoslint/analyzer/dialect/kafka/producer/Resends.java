@@ -18,7 +18,7 @@ import java.util.Optional;
 public final class Resends {
 
   /** A resend follows its failure closely, and each record that is kept makes every join slower. */
-  private static final int MOST_RECORDS = 6;
+  private static final int MOST_EARLIER_RECORDS = 6;
 
   private final FactCollector facts;
   private boolean followsAny;
@@ -57,7 +57,7 @@ public final class Resends {
     followsAny = true;
     List<Integer> earlier = List.copyOf(state.protocol().idsOf(SentRecord.class));
     earlier
-        .subList(0, Math.max(0, earlier.size() - MOST_RECORDS))
+        .subList(0, Math.max(0, earlier.size() - MOST_EARLIER_RECORDS))
         .forEach(state.protocol()::remove);
     state.setStatus(records.get(0), SentRecord.by(producer, invocation.site()));
   }
