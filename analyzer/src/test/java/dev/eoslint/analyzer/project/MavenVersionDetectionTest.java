@@ -82,7 +82,8 @@ final class MavenVersionDetectionTest {
     "3.2.5, 3.6.0",
     "3.5.6, 3.9.1",
     "4.0.1, 4.1.1",
-    "9.9.9, 4.3.1"
+    "4.2.0, 4.4.0",
+    "9.9.9, 4.4.0"
   })
   void springBootManagesTheClients(String boot, String expected) {
     tree.withPom("", "a", bootParent(boot) + SPRING_KAFKA);
