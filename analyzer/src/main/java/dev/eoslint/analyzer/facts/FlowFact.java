@@ -23,10 +23,13 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * A {@link Flow} as a dialect states it. The sends, effects and unseen calls of the code that runs
- * in it are added after all code has run. What is not stated makes the verdict {@code unknown}.
+ * The builder of a {@link Flow}, such as one listener, poll loop or topology. A dialect records
+ * what the framework does, for example when it commits offsets. The sends, effects and unresolved
+ * calls of the flow's code are added once all code has been interpreted. A missing fact makes the
+ * verdict {@code unknown}.
  *
- * <p>Code belongs to it if its frame is in this scope, or if {@link FlowFacts#listener} made it.
+ * <p>Code belongs to the flow if its frame has this object as a scope, or if it runs in the
+ * execution for which {@link FlowFacts#listener} created the flow.
  */
 public final class FlowFact implements Frame.Processing {
 
@@ -48,7 +51,7 @@ public final class FlowFact implements Frame.Processing {
   private final Set<FlowTrait> unsearched = EnumSet.noneOf(FlowTrait.class);
   private Optional<Flow.PlugIn> plugIn = Optional.empty();
 
-  /** As {@link Flow.Output}. */
+  /** A {@link Flow.Output} whose producer has not been assembled into the model yet. */
   public record Output(
       Site site,
       Value topic,
@@ -70,8 +73,8 @@ public final class FlowFact implements Frame.Processing {
   }
 
   /**
-   * Says who reads the records. Its topics are the inputs, and a claim of a transaction is checked
-   * against its {@code enable.auto.commit} and {@code isolation.level}.
+   * Sets the flow's consumer. Its topics become inputs, and if the flow claims to be transactional,
+   * its {@code enable.auto.commit} and {@code isolation.level} must support that claim.
    */
   public void readBy(ClientFact client) {
     consumer = Optional.of(client);
@@ -81,18 +84,22 @@ public final class FlowFact implements Frame.Processing {
     return consumer;
   }
 
-  /** Adds a topic that it reads and that no consumer names. */
+  /** Adds an input topic that no consumer subscribes to, such as the source of a topology. */
   public void reads(Value topic) {
     inputs.add(topic);
   }
 
-  /** Returns the topics that it reads. */
+  /** Returns the consumer's topics, followed by those given to {@link #reads}. */
   public List<Value> inputs() {
     return Stream.concat(consumer.stream().flatMap(it -> it.ownTopics().stream()), inputs.stream())
         .toList();
   }
 
-  /** States when offsets are committed, what becomes of a failed record, or what is read. */
+  /**
+   * Records when offsets are committed, what happens to a failed record, or which records are read.
+   *
+   * @param text the sentence that explains this fact to the user
+   */
   public void state(Claim.Fact fact, Site site, String text) {
     claims.add(new Claim(fact, site, text));
   }
@@ -102,9 +109,10 @@ public final class FlowFact implements Frame.Processing {
   }
 
   /**
-   * States an output. It replaces what the trace shows of a send at the same site.
+   * Adds a send whose outcome the framework decides. It takes precedence over a send that the
+   * interpreter finds at the same site.
    *
-   * @param producer whose {@code acks}, idempotence and transactional id are to be checked
+   * @param producer the client whose {@code acks}, idempotence and transactional id are checked
    * @param text one sentence on how the send is confirmed
    */
   public void writes(
@@ -116,13 +124,13 @@ public final class FlowFact implements Frame.Processing {
     writes(site, topic, producer, Optional.of(new Claim(confirmation, site, text)));
   }
 
-  /** States an output whose confirmation need not be known. */
+  /** Adds a send. The confirmation is empty if the sources do not show one. */
   public void writes(
       Site site, Value topic, Optional<ClientFact> producer, Optional<Claim> confirmation) {
     add(new Output(site, topic, producer, confirmation, Grounds.NONE));
   }
 
-  /** Adds an output with what bears on it alone. */
+  /** Adds a send with its own grounds, which do not apply to the flow's other sends. */
   public void add(Output output) {
     outputs.add(output);
   }
@@ -131,7 +139,11 @@ public final class FlowFact implements Frame.Processing {
     return List.copyOf(outputs);
   }
 
-  /** Adds an effect, such as that of a sink connector, with what bears on it alone. */
+  /**
+   * Adds a change outside Kafka, such as the write of a sink connector.
+   *
+   * @param own the grounds that apply to this effect and to no other
+   */
   public void affects(Effect effect, Grounds own) {
     effects.add(new Flow.SideEffect(effect, own));
   }
@@ -140,30 +152,30 @@ public final class FlowFact implements Frame.Processing {
     return List.copyOf(effects);
   }
 
-  /** Adds evidence, a weakness, an assumption or a gap that bears on the whole flow. */
+  /** Adds evidence, a weakness, an assumption or a gap that applies to every send and effect. */
   public void note(Grounds more) {
     grounds.add(more);
   }
 
   /**
-   * Says that the sources decide neither on a loss nor on a duplicate.
+   * Adds a gap: the sources do not show whether a record can be lost or duplicated.
    *
-   * @param rules see {@link Grounds#reportedBy}
+   * @param rules the rules whose finding at this site makes it unnecessary to list the gap
    */
   public void leavesOpen(Site site, String reason, String remedy, String... rules) {
     note(Grounds.open(Grounds.Doubt.LOSS_AND_DUPLICATE, site, reason, remedy).reportedBy(rules));
   }
 
   /**
-   * Says that the sources do not decide on a loss.
+   * Adds a gap: the sources do not show whether a record can be lost.
    *
-   * @param rules see {@link Grounds#reportedBy}
+   * @param rules the rules whose finding at this site makes it unnecessary to list the gap
    */
   public void leavesLossOpen(Site site, String reason, String remedy, String... rules) {
     note(Grounds.open(Grounds.Doubt.LOSS, site, reason, remedy).reportedBy(rules));
   }
 
-  /** Says what its verdict takes for granted. */
+  /** Adds an assumption, which is listed with the verdict but does not weaken it. */
   public void assumes(Site site, String text) {
     note(Grounds.assumed(site, text));
   }
@@ -172,7 +184,10 @@ public final class FlowFact implements Frame.Processing {
     return Grounds.all(grounds.stream());
   }
 
-  /** Adds what bears on code that is not seen, and on no known output or effect. */
+  /**
+   * Adds grounds about code that cannot be read, such as a call into a library without source. They
+   * count for the flow's verdict, but not for those of its known sends and effects.
+   */
   public void noteUnseenWork(Grounds more) {
     unseenWork.add(more);
   }
@@ -181,7 +196,7 @@ public final class FlowFact implements Frame.Processing {
     return Grounds.all(unseenWork.stream());
   }
 
-  /** Says that {@code begin} opens a transaction for each record. */
+  /** Records that {@code begin} opens a transaction for each record rather than for each batch. */
   public void transactsPerRecord(Site begin) {
     transactionPerRecord = Optional.of(begin);
   }
@@ -190,7 +205,10 @@ public final class FlowFact implements Frame.Processing {
     return transactionPerRecord;
   }
 
-  /** Says that it is a connector or a task, which linking joins. */
+  /**
+   * Marks the flow as a Kafka Connect configuration or task. The two are found separately, and are
+   * matched by connector class when the modules are linked.
+   */
   public void isPartOf(Flow.PlugIn part) {
     plugIn = Optional.of(part);
   }
@@ -199,7 +217,7 @@ public final class FlowFact implements Frame.Processing {
     return plugIn;
   }
 
-  /** Says that it runs {@code code}. */
+  /** Adds a method or lambda that the flow runs, or a place that configures its clients. */
   public void reaches(Site code) {
     reached.add(code);
   }
@@ -208,29 +226,35 @@ public final class FlowFact implements Frame.Processing {
     return List.copyOf(reached);
   }
 
-  /** Adds a suspect with its outcome. */
+  /** Adds a place that might lose or repeat a record, with the decision that was made on it. */
   public void decided(Suspect suspect) {
     suspects.add(suspect);
   }
 
-  /** Says that the suspect pass has walked {@code code}. */
+  /** Records that the method or lambda at {@code code} has been scanned for suspects. */
   public void walked(Site code) {
     walked.add(code);
   }
 
-  /** Says that it never runs a branch with work. */
+  /** Records a branch with a send or an effect that never runs, given its condition's value. */
   public void skips(DeadBranch branch) {
     deadBranches.add(branch);
   }
 
-  /** Keeps a guess of its execution, unless that is in the code of another flow. */
+  /**
+   * Records a guess from a name, for {@code eoslint why}. Several flows can share one execution, so
+   * a guess outside the code given to {@link #walked} is ignored.
+   */
   public void guessed(UsedGuess guess) {
     if (walked.stream().anyMatch(code -> code.contains(guess.site()))) {
       guesses.add(guess);
     }
   }
 
-  /** Says that the run has no use for a search of this flow, which has these traits. */
+  /**
+   * Records that the search for losses and duplicates was skipped, because no selected rule needs
+   * it for a flow with these traits.
+   */
   public void markNotSearched(Set<FlowTrait> traits) {
     unsearched.addAll(traits);
   }

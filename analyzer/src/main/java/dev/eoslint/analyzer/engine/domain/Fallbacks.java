@@ -5,18 +5,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Joins scalar values, and recognizes in the join the default that code gives an environment
- * variable or property, as in {@code v == null ? "orders" : v}.
+ * Merges the values of several branches, and recognizes the default that code gives an environment
+ * variable or property: {@code v == null ? "orders" : v} becomes {@code ${V:orders}}.
  *
- * <p>A variable that is not set has no value to return. So where one path yields the variable and
- * another a fallback, the fallback is the variable's default. This covers every way to write the
- * test.
+ * <p>If one branch yields the variable and another a fixed string, the string is taken as the
+ * variable's default. The condition is not examined, so it does not matter how the test is written.
  */
 final class Fallbacks {
 
   private Fallbacks() {}
 
-  /** Returns the join of {@code values}. */
+  /** Returns a variable with its default if the values form one, or else a choice among them. */
   static Value join(List<Value> values) {
     Value joined = Value.oneOf(values);
     if (!(joined instanceof Value.OneOf oneOf) || values.stream().anyMatch(Fallbacks::isMixed)) {
@@ -41,7 +40,10 @@ final class Fallbacks {
     return result;
   }
 
-  /** Code often falls back to the same text that a placeholder already has as its default. */
+  /**
+   * Returns whether {@code value} is already the default of another alternative, as {@code
+   * "orders"} is for {@code ${TOPIC:orders}}. It then does not count as a second fallback.
+   */
   private static boolean repeatsDefault(Value value, List<Value> alternatives) {
     return value.text().isPresent()
         && alternatives.stream()
@@ -50,13 +52,21 @@ final class Fallbacks {
                     other instanceof Value.External && other.textByDefault().equals(value.text()));
   }
 
-  /** The value of one profile is no default for the profiles that lack the property. */
+  /**
+   * Returns whether a single branch already yields a choice that includes more than variables. That
+   * happens when only some profiles set a property, and their value must not become the default for
+   * the other profiles.
+   */
   private static boolean isMixed(Value value) {
     return value instanceof Value.OneOf oneOf
         && !oneOf.alternatives().stream().allMatch(Fallbacks::isVariable);
   }
 
-  /** A placeholder in a configuration file is required, so only one that code reads counts. */
+  /**
+   * Returns whether {@code value} is a variable without a default that Java code reads, and so may
+   * be null. A placeholder in a configuration file does not count: if it is unset, resolving it
+   * fails before any fallback in the code can apply.
+   */
   static boolean isVariable(Value value) {
     return value instanceof Value.External external
         && external.defaultValue().isEmpty()

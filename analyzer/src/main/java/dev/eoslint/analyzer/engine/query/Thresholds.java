@@ -25,16 +25,16 @@ public final class Thresholds {
   private final Map<Site, Asked> asked = new HashMap<>();
   private final Map<Site, Optional<Limit>> times = new HashMap<>();
 
-  /** A decision whose condition may ask for one; it is only looked at when somebody wants it. */
+  /** An {@code if} with its enclosing type. Its condition is analyzed only on demand. */
   private record Asked(Statement.If decision, TypeSymbol type) {}
 
   /**
    * The number that a count has to reach, or the time that has to pass.
    *
    * @param unit the unit of the number if it is a time
-   * @param type the type that it is written in
-   * @param branch the code that only runs then
-   * @param loops the loops over all of what is counted
+   * @param type the class that contains the condition
+   * @param branch the code that runs once the limit is reached
+   * @param loops the loops over the whole collection whose size is tested
    */
   public record Limit(
       Expression number, Optional<TimeUnit> unit, TypeSymbol type, Site branch, Set<Site> loops) {
@@ -43,7 +43,7 @@ public final class Thresholds {
       loops = Set.copyOf(loops);
     }
 
-    /** Returns whether code only runs then that makes {@code call}, reached over {@code path}. */
+    /** Returns whether {@code call}, reached through {@code path}, runs only at the limit. */
     public boolean decidesOn(Site call, List<CallStep> path) {
       return branch.contains(call) || path.stream().map(CallStep::site).anyMatch(branch::contains);
     }
@@ -106,7 +106,11 @@ public final class Thresholds {
         .filter(each -> reaches(each.decision().condition()));
   }
 
-  /** Comparisons with nothing or one ask whether there is anything. */
+  /**
+   * Returns whether the condition looks like a threshold, such as {@code size >= limit} or {@code
+   * count % 100 == 0}. Other comparisons with 0 or 1 do not count: {@code size > 0} only tests for
+   * emptiness, and does not wait for a batch to fill.
+   */
   private static boolean reaches(Expression condition) {
     if (condition instanceof Expression.Unary unary && unary.operator().equals("!")) {
       return reaches(unary.operand());

@@ -32,11 +32,14 @@ import java.util.stream.Stream;
  */
 record SenderReliance(FlowCode code, FactCollector facts) {
 
-  /** They run a send after a commit that it announces, or retry it to make sure of it. */
+  /**
+   * Annotations which show that a send matters: it announces a committed database change, or the
+   * author has it retried.
+   */
   private static final Set<String> RELYING =
       Set.of("TransactionalEventListener", "Retryable", "Retry");
 
-  /** From a sender to its controller are a service and perhaps a facade. */
+  /** How many levels of callers to search: enough for a service, a facade and a controller. */
   private static final int MOST_LAYERS = 3;
 
   boolean isOn(Loss loss) {
@@ -57,7 +60,10 @@ record SenderReliance(FlowCode code, FactCollector facts) {
         code.events(Event::isSend).flatMap(event -> event.frame().entered().stream().limit(1)));
   }
 
-  /** A caller that is not executed shows its database write only by name. */
+  /**
+   * Returns whether the method seems to write to a database, as in {@code repository.save(order)}.
+   * The caller of a sender may never have been interpreted, so this is a guess from names.
+   */
   private static boolean saves(MethodSymbol method) {
     return callsIn(method)
         .filter(call -> Guess.CALLER_SAVING_METHOD.matches(call.name()))
@@ -70,20 +76,27 @@ record SenderReliance(FlowCode code, FactCollector facts) {
         .flatMap(body -> TreeWalk.find(Expression.Call.class, body));
   }
 
-  /** Code that tests the {@code true} of a bridge takes it for the broker's confirmation. */
+  /**
+   * Returns whether the code uses the result of {@code StreamBridge.send}. Such code mistakes
+   * {@code true} for the broker's acknowledgment, so it expects the record to have arrived.
+   */
   private boolean trustsAnswer(Site send) {
     return !code.trace().meanings().isDropped(send)
         && code.trace().calls().at(send).anyMatch(call -> call.name().equals("StreamBridge.send"));
   }
 
-  /** Returns whether the send passes on input whose source then no longer has it. */
+  /**
+   * Returns whether the send forwards input that its source will not deliver again, such as an
+   * acknowledged message or a deleted file. A lost send then loses the only copy.
+   */
   private boolean givesUpInput(Site send) {
     return leadingTo(send).anyMatch(it -> listens(it) || takesRecords(it) || settles(it));
   }
 
   /**
-   * Returns whether a normal return, as after a swallowed failure, confirms the message of another
-   * system or ends an operation that has stored a change.
+   * Returns whether callers take a normal return as proof of delivery, so that swallowing the
+   * send's failure does harm. Either another broker's listener acknowledges its message by
+   * returning, or a caller saves the change that the record was to announce.
    */
   boolean takesReturnForDelivery(Site send) {
     return (leadingTo(send).anyMatch(SenderReliance::listens)
@@ -111,7 +124,11 @@ record SenderReliance(FlowCode code, FactCollector facts) {
     return CalledNames.in(method.declaration()).stream().anyMatch(Guess.SETTLING_METHOD::matches);
   }
 
-  /** Some consumer commits these records. An interceptor returns them, and only reports on them. */
+  /**
+   * Returns whether the method is handed consumed records, whose offsets will be committed even if
+   * the send fails. A method that also returns records is left out: it is taken for an interceptor,
+   * which only observes them.
+   */
   private static boolean takesRecords(MethodSymbol method) {
     Predicate<TypeName> isRecords =
         type -> Set.of("ConsumerRecord", "ConsumerRecords").contains(type.simpleName());
@@ -122,7 +139,10 @@ record SenderReliance(FlowCode code, FactCollector facts) {
             .anyMatch(isRecords);
   }
 
-  /** The callers that reach a sender through an interface are not executed, so names find them. */
+  /**
+   * Returns the senders with their direct and indirect callers. Callers are matched by method name,
+   * because those that call through an interface have not been interpreted.
+   */
   private static Stream<MethodSymbol> withCallers(Stream<MethodSymbol> senders) {
     Set<MethodSymbol> seen = new HashSet<>();
     return Stream.iterate(
@@ -147,7 +167,11 @@ record SenderReliance(FlowCode code, FactCollector facts) {
             .flatMap(port -> callersThrough(port, name)));
   }
 
-  /** The caller of a {@code Consumer<Order>} does not name its implementation, only the order. */
+  /**
+   * Finds the callers of a sender that implements a type such as {@code Consumer<Order>}. They
+   * never mention the sender's class, so this searches the users of {@code Order} for a call on a
+   * field of that type.
+   */
   private static Stream<MethodSymbol> callersThrough(JavaType port, String name) {
     return port.arguments().stream()
         .flatMap(data -> data.symbol().stream())
@@ -159,7 +183,10 @@ record SenderReliance(FlowCode code, FactCollector facts) {
                     .anyMatch(call -> fieldTypeOf(call, caller.owner()).equals(Optional.of(port))));
   }
 
-  /** A method that calls {@code template.send} is no caller of the project's own {@code send}. */
+  /**
+   * Returns whether {@code caller} may call the project's own method of this name. A call on a
+   * field of a library type, such as {@code kafkaTemplate.send}, only shares the name.
+   */
   private static boolean callsOwn(MethodSymbol caller, String name) {
     return caller.declaration().body().stream()
         .flatMap(body -> Syntax.expressionsIn(body).stream())

@@ -20,26 +20,26 @@ import java.util.TreeSet;
  */
 final class Summary {
 
-  /** What code can do about a record or a failure, beside its work. */
+  /** What code can do with a record or a failure, apart from the calls in {@link #work}. */
   enum Act {
     THROWS,
-    /** It ends the process, so no handler further up sees the failure. */
+    /** Ends the process, so no handler further up sees the failure. */
     EXITS,
-    /** It seeks, rejects the record or calls a method that is running already. */
+    /** Has the record processed again: by a seek, a negative acknowledgment or recursion. */
     RETRIES,
-    /** It gives record data to a store, a topic or a collection. */
+    /** Saves the record's data in a store, a topic or a collection, as a dead letter does. */
     KEEPS,
-    /** It stores or sends a value by which a handler tells of a failure. */
+    /** Stores or sends a value that a handler has set, such as a status of {@code FAILED}. */
     RECORDS,
-    /** It deletes a row or releases a lock, which keeps nothing. */
+    /** Deletes a row or releases a lock. Unlike {@link #KEEPS}, this write saves no data. */
     REMOVES,
-    /** It leaves a failure in a variable or a future. */
+    /** Puts a failure in a variable, a collection or a future, where other code can see it. */
     SIGNALS,
-    /** It is part of a drain, and takes records out of a buffer. */
+    /** Takes records out of a buffer apart from the pipeline, as a scheduled flush does. */
     EMPTIES,
-    /** It only empties a buffer once the work on its content has succeeded. */
+    /** Empties a buffer only after its content is written, so a failed write loses nothing. */
     RETAINS,
-    /** It sends a bulk request, however little that holds. */
+    /** Sends a bulk request without waiting for it to fill up, so no record stays buffered. */
     WRITES_BULK,
     WAITS,
     COMMITS,
@@ -57,33 +57,54 @@ final class Summary {
   final Map<Site, Escape> escapes = new LinkedHashMap<>();
   final Set<Act> acts = EnumSet.noneOf(Act.class);
 
-  /** The commits that run whenever this code does, which the work after it comes too late for. */
+  /**
+   * The offset commits that always run in this code before it has done any work. If the caller
+   * works on the record afterward, the commit is too early.
+   */
   final List<SuspectCandidate> commits = new ArrayList<>();
 
-  /** The handlers whose failure only shows in the method's result, as with {@code return false}. */
+  /**
+   * The handlers that report a failure only through the method's result, as with {@code return
+   * false}. They become suspects again if the caller ignores that result.
+   */
   final List<SuspectCandidate> answers = new ArrayList<>();
 
-  /** The hand-offs that a wait on a latch or a pool in later code can be for. */
+  /**
+   * The work handed to another thread, a queue or a buffer so far. A later wait on a latch or a
+   * pool does not say which task it is for, so it counts for all of them.
+   */
   final Set<SuspectCandidate> tasks = new LinkedHashSet<>();
 
-  /** The recovery operators that put a value in the place of a failure. */
+  /**
+   * The operators that replace a failure with a value, such as {@code onErrorReturn}. They are
+   * cleared of suspicion if the code waits for that value and uses it.
+   */
   final Set<SuspectCandidate> fallbacks = new LinkedHashSet<>();
 
-  /** The calls whose failure goes to a subscriber, also if an earlier statement has made them. */
+  /**
+   * The calls in a reactive chain that this code subscribes to. Their failures go to the subscriber
+   * instead of up the stack, even if an earlier statement built the chain.
+   */
   final Set<Site> subscribed = new LinkedHashSet<>();
 
-  /** The handlers that have left the outcome in a variable or a result, for later code to store. */
+  /**
+   * The handlers that note a failure in a variable or a result, as with {@code status = FAILED}.
+   * The failure counts as recorded if later code stores or sends that value.
+   */
   final Set<SuspectCandidate> outcomes = new LinkedHashSet<>();
 
-  /** The positions of the parameters on which the method sets the outcome of a failure. */
+  /**
+   * The indexes of the parameters on which the method notes a failure, as with {@code
+   * order.setStatus(FAILED)}. The caller's arguments then carry that outcome.
+   */
   final Set<Integer> marked = new TreeSet<>();
 
   Operand result = Operand.UNKNOWN;
 
-  /** What the cases of a switch expression in it yield. */
+  /** The values of the {@code yield} statements, for the enclosing switch expression. */
   Operand yielded = Operand.UNKNOWN;
 
-  /** The exception that a {@code throw} in it creates. */
+  /** The type of the exception that this code creates and throws, if any. */
   Optional<JavaType> thrown = Optional.empty();
 
   void add(Work call) {
@@ -95,13 +116,17 @@ final class Summary {
     escapes.putIfAbsent(call.site(), new Escape(call, wrapper));
   }
 
-  /** Notes that the failure of {@code call} ends in this code. */
+  /** Notes that this code catches the failure of {@code call}, so that callers do not see it. */
   void handles(Work call) {
     work.putIfAbsent(call.site(), call);
     escapes.remove(call.site());
   }
 
-  /** A send has no entry among the escapes either, until something waits for it. */
+  /**
+   * Returns whether this code makes the call and catches its failure. Sends and other asynchronous
+   * calls never count: they may be missing from {@link #escapes} only because nothing has waited
+   * for them yet.
+   */
   boolean hasHandled(Work call) {
     return work.containsKey(call.site())
         && !escapes.containsKey(call.site())
@@ -112,7 +137,7 @@ final class Summary {
     return acts.contains(act);
   }
 
-  /** Adds a method or function that this code calls. */
+  /** Merges the summary of a method or lambda that this code calls. */
   void addCalled(Summary callee) {
     callee.work.forEach(work::putIfAbsent);
     callee.escapes.forEach(escapes::putIfAbsent);
@@ -125,7 +150,7 @@ final class Summary {
     thrown = thrown.isPresent() ? thrown : callee.thrown;
   }
 
-  /** Adds a statement of the same method. */
+  /** Merges the summary of a statement of the same method, including what it returns. */
   void addPart(Summary part) {
     escapes.keySet().removeAll(part.subscribed);
     subscribed.addAll(part.subscribed);

@@ -43,7 +43,10 @@ record InsertedKey(Statement statement, StatementShape shape, Draft draft, Invoc
             .isPresent();
   }
 
-  /** The default of a column may well be a sequence or the time. */
+  /**
+   * Returns whether {@code ON CONFLICT} names a column that the insert leaves to its default. That
+   * default may be a sequence or the time, so a retry need not conflict.
+   */
   private boolean isOmitted(String column) {
     InsertedRow row = statement.row();
     return row.conflictTarget().contains(column)
@@ -51,7 +54,10 @@ record InsertedKey(Statement statement, StatementShape shape, Draft draft, Invoc
         && !row.columns().contains(column);
   }
 
-  /** Returns a column with the flaw, if no key is left without such columns. */
+  /**
+   * Returns a column that matches {@code flaw}, provided that every unique key has such a column.
+   * One key without any is enough to stop a duplicate row.
+   */
   private Optional<String> spoiledBy(Predicate<String> flaw) {
     List<String> target = statement.row().conflictTarget();
     if (!target.isEmpty()) {
@@ -98,14 +104,16 @@ record InsertedKey(Statement statement, StatementShape shape, Draft draft, Invoc
         .flatMap(draft::parameter);
   }
 
-  /** Returns whether the keys are known, and a retry gets past each of them. */
+  /** Returns whether a retry inserts a second row, because it changes every known unique key. */
   boolean isNew() {
     return spoiledBy(this::changes).isPresent();
   }
 
   /**
-   * An offset changes only on a retry topic, which the model checker simulates. Here it counts only
-   * in a conflict target.
+   * Returns whether a retry gives the column another value. A record keeps its offset after a
+   * crash, but gets a new one when it is copied to a retry topic. The model checker simulates both
+   * cases, so an offset counts as changing here only if {@code ON CONFLICT} names the key's
+   * columns.
    */
   private boolean changes(String column) {
     return generatorOf(column)
