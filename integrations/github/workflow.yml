@@ -1,4 +1,8 @@
 # Copy to .github/workflows/eoslint.yml, and replace YOUR-ORG and YOUR-TAG.
+#
+# A pull request fails only on the findings that it adds, but a push to main is checked in full.
+# If the project already has errors or warnings, every push fails until you fix them, or run
+# 'eoslint baseline' and commit .eoslint-baseline.jsonl.
 name: eoslint
 
 on:
