@@ -185,6 +185,17 @@
                     <include>META-INF/maven/**</include>
                   </includes>
                 </filter>
+                <!-- ELK uses only Guava's collections, which need the other three packages. -->
+                <filter>
+                  <artifact>com.google.guava:guava</artifact>
+                  <includes>
+                    <include>META-INF/maven/**</include>
+                    <include>com/google/common/base/**</include>
+                    <include>com/google/common/collect/**</include>
+                    <include>com/google/common/math/**</include>
+                    <include>com/google/common/primitives/**</include>
+                  </includes>
+                </filter>
                 <!-- Only its escape sequences are used. -->
                 <filter>
                   <artifact>org.fusesource.jansi:jansi</artifact>

@@ -66,9 +66,13 @@ public final class ProtocolStates {
     way = way.then(step);
   }
 
+  boolean hasWitnesses() {
+    return statuses.has(TypestateTags.WITNESSED);
+  }
+
   /** Returns the ids of the objects whose protocol states have witnesses. */
   List<Integer> witnessed() {
-    if (!statuses.has(TypestateTags.WITNESSED)) {
+    if (!hasWitnesses()) {
       return List.of();
     }
     List<Integer> ids = new ArrayList<>();

@@ -164,7 +164,7 @@ public final class Witnesses {
   }
 
   public static boolean existIn(State state) {
-    return !state.protocol().witnessed().isEmpty();
+    return state.protocol().hasWitnesses();
   }
 
   /** Notes that a handler calls a library, which may throw or stop the program's work. */
