@@ -18,7 +18,7 @@ public record Choice(long symbol, Kind kind, Site site, boolean taken) {
     OPAQUE
   }
 
-  // The generated methods are slow under Java's first compiler, and these run all the time.
+  // These run all the time, and the desugared methods would box the symbol.
   @Override
   public boolean equals(@Nullable Object other) {
     return other instanceof Choice choice

@@ -207,7 +207,7 @@ public record Data(int records, long fields, int traits, long symbol) implements
     return new Data(records, fields, traits ^ (is(YES | NO) ? YES | NO : NEGATED), symbol);
   }
 
-  // The generated methods are slow under Java's first compiler, and these run all the time.
+  // These run all the time, and the desugared methods would box the longs.
   @Override
   public boolean equals(@Nullable Object other) {
     return other instanceof Data data

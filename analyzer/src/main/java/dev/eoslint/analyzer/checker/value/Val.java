@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.checker.value;
 
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,18 +28,7 @@ public interface Val {
   }
 
   /** {@code null}, a boolean, or a string or enum constant by its text. */
-  record Literal(@Nullable Object value) implements Val {
-    // The generated methods are slow under Java's first compiler, and these run all the time.
-    @Override
-    public boolean equals(@Nullable Object other) {
-      return other instanceof Literal literal && Objects.equals(value, literal.value);
-    }
-
-    @Override
-    public int hashCode() {
-      return Objects.hashCode(value);
-    }
-  }
+  record Literal(@Nullable Object value) implements Val {}
 
   /** An exact number. */
   record Num(long value, Origin origin) implements Val {

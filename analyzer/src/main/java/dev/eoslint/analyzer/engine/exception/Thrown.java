@@ -7,7 +7,6 @@ import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The abstract value of an exception in flight: what is known of its class, of the library that
@@ -119,21 +118,5 @@ public record Thrown(String type, boolean exact, String library, Optional<Cause>
   /** Returns whether it can be many exceptions. */
   public boolean isVague() {
     return !exact && (type.equals(Failure.ANYTHING) || type.equals(Failure.UNCHECKED));
-  }
-
-  // The generated methods are slow under Java's first compiler, and these run all the time.
-  @Override
-  public boolean equals(@Nullable Object other) {
-    return other instanceof Thrown thrown
-        && exact == thrown.exact
-        && type.equals(thrown.type)
-        && library.equals(thrown.library)
-        && cause.equals(thrown.cause);
-  }
-
-  @Override
-  public int hashCode() {
-    return ((type.hashCode() * 31 + Boolean.hashCode(exact)) * 31 + library.hashCode()) * 31
-        + cause.hashCode();
   }
 }

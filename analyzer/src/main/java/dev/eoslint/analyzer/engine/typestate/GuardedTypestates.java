@@ -158,7 +158,7 @@ public final class GuardedTypestates implements IdMap.Tagged {
     for (Typestate status : statuses) {
       changed.put(status, change.apply(status, witnessOf(status)));
     }
-    return new GuardedTypestates(conditions, changed);
+    return changed.equals(witnesses) ? this : new GuardedTypestates(conditions, changed);
   }
 
   private static Map<Flag, Boolean> onBoth(

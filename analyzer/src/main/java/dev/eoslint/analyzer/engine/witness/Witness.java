@@ -45,7 +45,11 @@ public final class Witness {
       return this;
     }
     List<PathTrace> all = new ArrayList<>(trails);
-    other.trails.forEach(trail -> add(trail, all));
+    for (PathTrace trail : other.trails) {
+      if (!all.contains(trail)) {
+        add(trail, all);
+      }
+    }
     all.sort(Comparator.comparingInt(PathTrace::weight));
     List<PathTrace> best = all.subList(0, Math.min(all.size(), MOST_TRAILS));
     return best.equals(trails) ? this : new Witness(List.copyOf(best));

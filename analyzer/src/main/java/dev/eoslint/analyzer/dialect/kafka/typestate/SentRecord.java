@@ -27,7 +27,7 @@ public record SentRecord(Site send, int producer, boolean awaited, Optional<Site
   }
 
   public SentRecord waitedFor() {
-    return new SentRecord(send, producer, true, handler);
+    return awaited ? this : new SentRecord(send, producer, true, handler);
   }
 
   @Override
