@@ -27,6 +27,7 @@ final class SharedCode {
   private final JavaProject project;
   private final ClientCallers callers;
   private final Predicate<SourceFile> own;
+  private final OtherServices services;
   private final List<SourceFile> unused;
   private final Set<SourceFile> runUncalled;
   private final Set<MethodSymbol> helpers = new HashSet<>();
@@ -36,10 +37,12 @@ final class SharedCode {
       EntryPoints entries,
       Predicate<SourceFile> own,
       Predicate<SourceFile> started,
+      OtherServices services,
       List<String> clientTypes) {
     this.project = project;
     this.callers = entries.callers();
     this.own = own;
+    this.services = services;
     this.unused = new ArrayList<>(entries.files().stream().filter(own.negate()).toList());
     this.runUncalled =
         unused.stream().filter(started.or(this::callsBack)).collect(Collectors.toSet());
@@ -94,7 +97,8 @@ final class SharedCode {
             .filter(file -> called.contains(file.path()) || runUncalled.contains(file))
             .toList();
     unused.removeAll(used);
-    return used;
+    // A call on an interface also enters the implementation that only another service creates.
+    return used.stream().filter(file -> !services.keepToThemselves(file)).toList();
   }
 
   /**

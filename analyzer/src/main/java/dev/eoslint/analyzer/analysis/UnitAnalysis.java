@@ -211,7 +211,13 @@ final class UnitAnalysis {
     sessions.forEach(session -> session.runEntryPoints(interpreter));
     runRemaining(methods, interpreter);
     SharedCode shared =
-        new SharedCode(project, entries, own::contains, started, triggers.clients());
+        new SharedCode(
+            project,
+            entries,
+            own::contains,
+            started,
+            new OtherServices(project, this::isOfOtherService),
+            triggers.clients());
     Set<String> claimed = runSharedCode(shared, entries, interpreter);
     sessions.forEach(
         session ->
@@ -238,9 +244,13 @@ final class UnitAnalysis {
   }
 
   private boolean isShared(SourceFile file) {
+    return !own.contains(file) && !file.isInLibrary() && !isOfOtherService(file);
+  }
+
+  private boolean isOfOtherService(SourceFile file) {
     return !own.contains(file)
         && !file.isInLibrary()
-        && !workspace.modules().isService(workspace.modules().owning(file.path()));
+        && workspace.modules().isService(workspace.modules().owning(file.path()));
   }
 
   private boolean isClaimed(MethodSymbol method) {

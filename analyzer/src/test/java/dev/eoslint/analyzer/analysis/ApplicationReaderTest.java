@@ -110,6 +110,63 @@ final class ApplicationReaderTest {
   }
 
   @Test
+  void codeThatOnlyAnotherServiceCreatesRunsOnlyThere() {
+    serviceWithRelayAndDependent("");
+
+    assertThat(topics(repo.read(""))).containsExactly("?");
+  }
+
+  @Test
+  void codeOfAnotherServiceRunsInAnApplicationThatNamesIt() {
+    serviceWithRelayAndDependent("");
+    repo.type("app", "Wiring", "class Wiring { Class<?> started = Relay.class; }");
+
+    assertThat(topics(repo.read(""))).contains("app");
+  }
+
+  @Test
+  void componentOfAnotherServiceMayRunInAnApplicationThatDependsOnIt() {
+    serviceWithRelayAndDependent("@org.springframework.stereotype.Component");
+
+    assertThat(topics(repo.read(""))).contains("app");
+  }
+
+  private void serviceWithRelayAndDependent(String annotation) {
+    repo.module("service");
+    repo.type("service", "Router", "interface Router { String topic(); }");
+    repo.type(
+        "service",
+        "Relay",
+        annotation
+            + """
+
+            class Relay {
+              Router router;
+              void run() {
+                new KafkaProducer<>(Map.of("bootstrap.servers", "kafka:9092"))
+                    .send(new ProducerRecord<>(router.topic(), "value"));
+              }
+            }
+            """);
+    repo.type(
+        "service",
+        "Service",
+        """
+        import org.springframework.boot.SpringApplication;
+        import org.springframework.boot.autoconfigure.SpringBootApplication;
+        @SpringBootApplication
+        class Service {
+          public static void main(String[] args) {
+            SpringApplication.run(new Class<?>[] {Service.class, Relay.class}, args);
+          }
+        }
+        """);
+    repo.module("app", "service");
+    repo.type(
+        "app", "Own", "class Own implements Router { public String topic() { return \"app\"; } }");
+  }
+
+  @Test
   void modulesInADependencyCycleAreAnalysed() {
     repo.module("a", "b");
     repo.module("b", "a");
