@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Finds the delivery errors that show in the order of a run's events, and not in how often a send
@@ -20,7 +21,32 @@ import java.util.Optional;
  * requests share.
  */
 final class HarmPatterns {
+  private static final Trigger[] TRIGGERS = Trigger.values();
+
   private HarmPatterns() {}
+
+  /** The event that a pattern starts from. */
+  private enum Trigger {
+    HANDLED_IN_TRANSACTION(Kind.CAUGHT, History.with(Detail.IN_KAFKA_TRANSACTION)),
+    QUEUED(Kind.HELD, History.with(Detail.DRAINED)),
+    KEY_SHARED(Kind.KEY_SHARED, any -> true);
+
+    private final Kind kind;
+    private final Predicate<RunEvent> detail;
+
+    Trigger(Kind kind, Predicate<RunEvent> detail) {
+      this.kind = kind;
+      this.detail = detail;
+    }
+
+    boolean matches(RunEvent event) {
+      return event.kind() == kind && detail.test(event);
+    }
+
+    Predicate<RunEvent> of(int record) {
+      return event -> matches(event) && event.concerns(record);
+    }
+  }
 
   /**
    * Returns whether {@link #partialOutput}, {@link #queued} or {@link #sharedKeys} can find a harm
@@ -28,10 +54,10 @@ final class HarmPatterns {
    */
   static boolean mayMatch(History history) {
     for (RunEvent event : history.events()) {
-      if (event.kind() == Kind.KEY_SHARED
-          || event.detail() == Detail.DRAINED
-          || (event.kind() == Kind.CAUGHT && event.detail() == Detail.IN_KAFKA_TRANSACTION)) {
-        return true;
+      for (Trigger trigger : TRIGGERS) {
+        if (trigger.matches(event)) {
+          return true;
+        }
       }
     }
     return false;
@@ -40,11 +66,7 @@ final class HarmPatterns {
   /** An error handler ends a failure inside the transaction, which commits the earlier sends. */
   static Optional<Harm> partialOutput(int record, History history) {
     int size = history.events().size();
-    int handled =
-        history.first(
-            0,
-            size,
-            History.is(Kind.CAUGHT, record).and(History.with(Detail.IN_KAFKA_TRANSACTION)));
+    int handled = history.first(0, size, Trigger.HANDLED_IN_TRANSACTION.of(record));
     if (handled < 0) {
       return Optional.empty();
     }
@@ -72,8 +94,7 @@ final class HarmPatterns {
    */
   static Optional<Harm> queued(int record, History history) {
     int commit = history.first(0, history.events().size(), History.is(Kind.PASSED, record));
-    int held =
-        history.last(0, commit, History.is(Kind.HELD, record).and(History.with(Detail.DRAINED)));
+    int held = history.last(0, commit, Trigger.QUEUED.of(record));
     if (held < 0 || history.first(0, commit, History.is(Kind.DONE, record)) >= 0) {
       return Optional.empty();
     }
@@ -131,7 +152,7 @@ final class HarmPatterns {
   static List<Harm> sharedKeys(int record, History history) {
     List<Harm> harms = new ArrayList<>();
     for (RunEvent event : history.events()) {
-      if (event.step() != null && event.kind() == Kind.KEY_SHARED && event.concerns(record)) {
+      if (event.step() != null && Trigger.KEY_SHARED.matches(event) && event.concerns(record)) {
         harms.add(
             new Harm(
                 new Blame(Cause.SHARED_KEY, event.site(), event.site()),

@@ -236,15 +236,16 @@ record Dispatch(Interpreter interpreter) {
     List<TypeSymbol> fitting =
         running.stream()
             .filter(each -> TypeArguments.fit(each, declared))
-            .filter(
-                each ->
-                    at.frame().entered().stream()
-                        .limit(1)
-                        .noneMatch(
-                            caller ->
-                                interpreter.framework().areAlternatives(each, caller.owner())))
+            .filter(each -> !excludesEntryPoint(each, at))
             .toList();
     return fitting.isEmpty() ? running : fitting;
+  }
+
+  /** Two beans under opposite conditions never exist together, so neither calls the other. */
+  private boolean excludesEntryPoint(TypeSymbol bean, ExecutionContext at) {
+    return at.frame().entered().stream()
+        .limit(1)
+        .anyMatch(entry -> interpreter.framework().areAlternatives(bean, entry.owner()));
   }
 
   private AbstractValue objectOf(
