@@ -4,10 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.analyzer.check.CheckException;
 import dev.eoslint.analyzer.fix.Fix;
+import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.lint.LintSettings;
+import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.analyzer.source.Progress;
 import dev.eoslint.fixtures.CompleteLinter;
+import dev.eoslint.rules.BuiltInRules;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +39,7 @@ record FixProject(Path root) {
       WITHOUT_ISOLATION + "in.put(\"isolation.level\", \"read_committed\");\n";
 
   private static final CompleteLinter LINTER = new CompleteLinter();
+  private static final Linter SHIPPED = new Linter(BuiltInRules.ruleSet());
 
   /**
    * Writes a pipeline of kafka-clients.
@@ -134,6 +140,19 @@ record FixProject(Path root) {
   }
 
   /** Returns the rule of each finding, infos included. */
+  /** Returns all findings of a run with the default settings. */
+  List<Finding> defaultFindings() {
+    return SHIPPED.lint(new LintRequest(root, List.of(root), LintSettings.defaults())).findings();
+  }
+
+  /** Returns the rules whose findings fail a build with the default settings. */
+  List<String> failing() {
+    return defaultFindings().stream()
+        .filter(finding -> finding.severity() != Severity.INFO)
+        .map(Finding::rule)
+        .toList();
+  }
+
   List<String> rules() {
     return LINTER.lint(root).findings().stream().map(Finding::rule).toList();
   }

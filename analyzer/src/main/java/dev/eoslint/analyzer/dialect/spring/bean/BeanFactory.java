@@ -20,6 +20,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Creates the beans of an application and resolves injection points. */
 public final class BeanFactory {
@@ -106,18 +107,30 @@ public final class BeanFactory {
    * Applies all customizers of a type to {@code target}; returns whether the code of all is known.
    */
   public boolean customize(String simpleName, AbstractValue target, Execution at) {
+    return customize(simpleName, any -> true, target, at);
+  }
+
+  /** As above, for those whose declared type, with its type arguments, is {@code wanted}. */
+  public boolean customize(
+      String simpleName, Predicate<JavaType> wanted, AbstractValue target, Execution at) {
     Execution startup = at.atStartup();
     boolean known = true;
     for (SpringBeans.Bean bean : beans.endingWith("." + simpleName)) {
-      known &=
-          !bean.isConditional()
-              && beans.isEverywhere(bean.method().owner())
-              && startup.apply(create(bean, startup), target);
+      if (wanted.test(bean.type())) {
+        known &=
+            !bean.isConditional()
+                && beans.isEverywhere(bean.method().owner())
+                && startup.apply(create(bean, startup), target);
+      }
     }
     for (TypeSymbol type : beans.components(simpleName)) {
-      known &=
-          beans.isEverywhere(type)
-              && startup.apply(at.engine().singleton(type, at.state()), target);
+      if (type.superTypes().stream()
+          .filter(parent -> parent.simpleName().equals(simpleName))
+          .anyMatch(wanted)) {
+        known &=
+            beans.isEverywhere(type)
+                && startup.apply(at.engine().singleton(type, at.state()), target);
+      }
     }
     return known;
   }

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.dialect.inject.Execution;
 import dev.eoslint.analyzer.dialect.spi.ClassPathHint;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.dialect.spring.bean.BeanFactory;
+import dev.eoslint.analyzer.dialect.spring.bean.ContainerCustomizers;
 import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotation;
 import dev.eoslint.analyzer.dialect.spring.bean.PostProcessors;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
@@ -64,7 +65,8 @@ public final class Deliveries {
     var clients = module.dependencies().version("org.apache.kafka:kafka-clients");
     var spring = module.dependencies().version("org.springframework.kafka:spring-kafka");
     this.failures = new FailurePaths(spring.or(() -> clients.filter(it -> it.major() < 3)));
-    this.defaults = new TransactionalDefaults(facts, beans, failures);
+    this.defaults =
+        new TransactionalDefaults(facts, beans, failures, new ContainerCustomizers(module));
     this.errorHandlers = new ErrorHandlers(beans, beanFactory, settings);
   }
 

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.spring.delivery;
 
 import dev.eoslint.analyzer.dialect.inject.Execution;
+import dev.eoslint.analyzer.dialect.spring.bean.ContainerCustomizers;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.facts.Event;
@@ -28,7 +29,8 @@ final class TransactionalDefaults {
   private static final String PROCESSOR =
       "new DefaultAfterRollbackProcessor<>(new DeadLetterPublishingRecoverer(template), new"
           + " FixedBackOff(5_000, 12), template, true)";
-  private static final String STOP = "getContainerProperties().setStopContainerWhenFenced(true)";
+  private static final String STOP_SETTER = "setStopContainerWhenFenced";
+  private static final String STOP = "getContainerProperties()." + STOP_SETTER + "(true)";
   private static final String RESTART = ", and restart the service when its container stops.";
 
   private record Found(
@@ -37,13 +39,19 @@ final class TransactionalDefaults {
   private final FactCollector facts;
   private final SpringBeans beans;
   private final FailurePaths failures;
+  private final ContainerCustomizers customizers;
   private final List<Found> found = new ArrayList<>();
   private boolean anyFactorySetsStop;
 
-  TransactionalDefaults(FactCollector facts, SpringBeans beans, FailurePaths failures) {
+  TransactionalDefaults(
+      FactCollector facts,
+      SpringBeans beans,
+      FailurePaths failures,
+      ContainerCustomizers customizers) {
     this.facts = facts;
     this.beans = beans;
     this.failures = failures;
+    this.customizers = customizers;
   }
 
   /**
@@ -93,11 +101,11 @@ final class TransactionalDefaults {
 
   /** Reports them once all listeners have run. */
   void finish() {
-    // A post-processor or start-up code can set it on containers that already exist.
-    boolean stopIsSetLater = !anyFactorySetsStop && beans.mentions("setStopContainerWhenFenced");
     for (Found each : found) {
       boolean works = each.trace().events().stream().anyMatch(Event::isWorkOrUnseenWork);
-      if (works && !(stopIsSetLater && each.behavior() == Behavior.SKIPS_FENCED_RECORDS)) {
+      if (works
+          && !(each.behavior() == Behavior.SKIPS_FENCED_RECORDS
+              && mayGetStopLater(each.container()))) {
         facts.addHazard(
             new ContainerDefault(
                 each.site(),
@@ -120,6 +128,22 @@ final class TransactionalDefaults {
     }
   }
 
+  /**
+   * A post-processor or start-up code can set it on containers that already exist. A customizer
+   * cannot: had it been applied to a factory that is fully known, that would show.
+   */
+  private boolean mayGetStopLater(ListenerContainer container) {
+    return !anyFactorySetsStop
+        && beans.mentions(STOP_SETTER)
+        && !(container.complete() && customizers.areOnlyCallersOf(STOP_SETTER));
+  }
+
+  private String stopOnBootsFactory() {
+    return customizers.areSupported()
+        ? "Declare a bean of type " + ContainerCustomizers.TYPE + " that calls " + STOP
+        : "In a BeanPostProcessor, call " + STOP + " on Boot's container factory";
+  }
+
   /** Every verdict already assumes that no failure outlasts the retries. */
   private static Optional<String> assumption(Behavior behavior) {
     return switch (behavior) {
@@ -133,7 +157,7 @@ final class TransactionalDefaults {
     };
   }
 
-  private static Explanation explanation(Behavior behavior, boolean bootsFactory) {
+  private Explanation explanation(Behavior behavior, boolean bootsFactory) {
     return switch (behavior) {
       case DROPS_AFTER_RETRIES ->
           Explanation.of(
@@ -148,7 +172,7 @@ final class TransactionalDefaults {
               "Container skips the records of a fenced transaction: stopContainerWhenFenced is false.",
               "After a transaction timeout, it logs the error and goes on without seeking back, so the records are lost.",
               bootsFactory
-                  ? "Declare a ContainerCustomizer bean that calls " + STOP + RESTART
+                  ? stopOnBootsFactory() + RESTART
                   : "Call " + STOP + " on the factory" + RESTART);
       case LEAVES_RECOVERED_OFFSET ->
           Explanation.of(

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.dialect.spring.listener;
 
 import dev.eoslint.analyzer.dialect.inject.Execution;
 import dev.eoslint.analyzer.dialect.spring.bean.BeanType;
+import dev.eoslint.analyzer.dialect.spring.bean.ContainerCustomizers;
 import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotations;
 import dev.eoslint.analyzer.dialect.spring.bean.PostProcessors;
 import dev.eoslint.analyzer.dialect.spring.bean.ProfileRivals;
@@ -31,7 +32,11 @@ import java.util.stream.Stream;
  * of Spring Boot.
  */
 record ListenerContainers(
-    SpringBeans beans, AutoConfiguration boot, Configurations configurations, FactCollector facts) {
+    SpringBeans beans,
+    AutoConfiguration boot,
+    ContainerCustomizers customizers,
+    Configurations configurations,
+    FactCollector facts) {
 
   private static final String DEFAULT_FACTORY = "kafkaListenerContainerFactory";
   private static final String SHARE_FACTORY = "ShareKafkaListenerContainerFactory";
@@ -182,7 +187,9 @@ record ListenerContainers(
     ContainerSemantics.customize(
         factory,
         at,
-        container -> boot.beanFactory().customize("ContainerCustomizer", container, at));
+        container ->
+            boot.beanFactory()
+                .customize(ContainerCustomizers.NAME, customizers::applies, container, at));
     return factory;
   }
 

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.dialect.spring.listener;
 import dev.eoslint.analyzer.dialect.inject.Execution;
 import dev.eoslint.analyzer.dialect.inject.ListenerCalls;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
+import dev.eoslint.analyzer.dialect.spring.bean.ContainerCustomizers;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
 import dev.eoslint.analyzer.dialect.spring.delivery.Deliveries;
 import dev.eoslint.analyzer.dialect.spring.delivery.ListenerContainer;
@@ -52,7 +53,13 @@ public final class SpringListeners {
     this.producers = producers;
     this.facts = module.facts();
     this.containersAmong =
-        visible -> new ListenerContainers(visible, boot, module.configurations(), module.facts());
+        visible ->
+            new ListenerContainers(
+                visible,
+                boot,
+                new ContainerCustomizers(module),
+                module.configurations(),
+                module.facts());
     this.consumers = new ListenerConsumers(module, boot);
   }
 
