@@ -83,7 +83,7 @@ final class AdviceTest {
     project
         .relay(COMPLETE)
         .replace(RELAY, OFFSETS, "")
-        .replace(RELAY, COMMIT, COMMIT + " consumer.commitSync();");
+        .replace(RELAY, COMMIT, "consumer.commitSync(); " + COMMIT);
     assertThat(project.adviceOf(rule)).contains("sendOffsetsToTransaction");
 
     project.replace(

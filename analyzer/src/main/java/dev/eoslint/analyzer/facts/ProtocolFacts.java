@@ -35,13 +35,21 @@ public final class ProtocolFacts {
   /**
    * Records a commit of {@code consumer} next to {@code transaction}. It is no fault if the
    * transaction turns out to commit another consumer's offsets, so that this one only triggers it.
+   *
+   * @param committed whether the transaction has committed by then
    */
   public void addCommitBeside(
-      Site commit, List<CallStep> path, int consumer, ScopeFact transaction) {
-    PollingFault fault =
-        new PollingFault(
-            PollingFault.Kind.COMMITS_BESIDE_TRANSACTION, commit, transaction.begin(), path);
-    commitsBeside.add(new CommitBeside(fault, consumer, transaction));
+      Site commit, List<CallStep> path, int consumer, ScopeFact transaction, boolean committed) {
+    List<PollingFault.Kind> kinds =
+        committed
+            ? List.of(PollingFault.Kind.COMMITS_BESIDE_TRANSACTION)
+            : List.of(
+                PollingFault.Kind.COMMITS_BESIDE_TRANSACTION,
+                PollingFault.Kind.COMMITS_AHEAD_OF_TRANSACTION);
+    for (PollingFault.Kind kind : kinds) {
+      PollingFault fault = new PollingFault(kind, commit, transaction.begin(), path);
+      commitsBeside.add(new CommitBeside(fault, consumer, transaction));
+    }
   }
 
   Stream<PollingFault> commitsBeside() {

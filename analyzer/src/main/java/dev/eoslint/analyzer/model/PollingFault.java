@@ -67,6 +67,12 @@ public record PollingFault(
      * none. The consumer is created at {@code other}.
      */
     @Internal
-    SEEKS_BEFORE_EACH_POLL
+    SEEKS_BEFORE_EACH_POLL,
+    /**
+     * A {@link #COMMITS_BESIDE_TRANSACTION} with the same sites can happen although the transaction
+     * has not committed: before it, during it or after its abort.
+     */
+    @Internal
+    COMMITS_AHEAD_OF_TRANSACTION
   }
 }

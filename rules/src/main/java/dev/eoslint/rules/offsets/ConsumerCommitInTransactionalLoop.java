@@ -69,6 +69,10 @@ public final class ConsumerCommitInTransactionalLoop implements Rule {
       PollingFault.Kind kind, String message, String why, KafkaApplication application) {
     TwoClusters clusters = new TwoClusters(application);
     return application.protocol().pollingFaults(kind).stream()
+        .filter(
+            fault ->
+                kind == PollingFault.Kind.COMMITS_UNCOMMITTED
+                    || !clusters.commitInOrder(fault.other()))
         .map(
             fault ->
                 clusters.ofOffsets(

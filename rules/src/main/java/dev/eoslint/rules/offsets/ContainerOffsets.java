@@ -28,8 +28,12 @@ final class ContainerOffsets {
     if (pipeline.unmanaged().isPresent() && !pipeline.consumer().keepsPositions()) {
       UnmanagedContainer container = pipeline.unmanaged().get();
       for (TransactionScope transaction : container.ownTransactions()) {
-        if (transaction.offsetCommits().stream().allMatch(ContainerOffsets::isByConsumer)) {
-          boolean spans = TwoClusters.spans(pipeline, transaction);
+        boolean spans = TwoClusters.spans(pipeline, transaction);
+        // The container commits after the listener's transaction, which is all that two clusters
+        // allow.
+        boolean inOrder = spans && transaction.offsetCommits().isEmpty();
+        if (!inOrder
+            && transaction.offsetCommits().stream().allMatch(ContainerOffsets::isByConsumer)) {
           problems(transaction, container, pipeline).stream()
               .map(problem -> SendHelpers.weigh(problem, transaction, application))
               .forEach(problem -> problems.add(spans ? TwoClusters.ofOffsets(problem) : problem));

@@ -52,6 +52,7 @@ public final class OffsetsNotInTransaction implements Rule {
 
   private static List<Problem> ofTransactionsWithoutOffsets(KafkaApplication application) {
     List<Problem> problems = new ArrayList<>();
+    TwoClusters clusters = new TwoClusters(application);
     for (Pipeline pipeline : application.pipelines()) {
       pipeline
           .transaction()
@@ -59,11 +60,10 @@ public final class OffsetsNotInTransaction implements Rule {
           .filter(transaction -> !commitsOffsets(transaction))
           .filter(transaction -> !sendsOffsetsNearby(transaction, application))
           .filter(transaction -> usesGroup(pipeline.consumer()))
+          .filter(transaction -> !clusters.commitInOrder(transaction.begin()))
           .map(
               transaction ->
-                  TwoClusters.spans(pipeline, transaction)
-                      ? TwoClusters.ofOffsets(problem(pipeline, transaction))
-                      : problem(pipeline, transaction))
+                  clusters.ofOffsets(problem(pipeline, transaction), transaction.begin()))
           .ifPresent(problems::add);
       problems.addAll(ContainerOffsets.problems(pipeline, application));
     }

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Pipeline;
+import dev.eoslint.analyzer.model.PollingFault;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Site;
@@ -19,7 +20,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The advice for clients of different clusters, which cannot share a transaction. */
+/**
+ * The advice for clients of different clusters, which cannot share a transaction, and whether code
+ * follows it.
+ */
 public final class TwoClusters {
 
   private static final String OFFSETS =
@@ -33,6 +37,7 @@ public final class TwoClusters {
           + " topic.";
 
   private final Set<Site> transactions = new HashSet<>();
+  private final Set<Site> committedFirst = new HashSet<>();
   private final Set<Site> sends = new HashSet<>();
   private final Map<Site, Producer> producerBySend = new HashMap<>();
   private final Map<Site, Producer> producerByBegin = new HashMap<>();
@@ -46,6 +51,14 @@ public final class TwoClusters {
           .filter(transaction -> spans(pipeline, transaction))
           .forEach(transaction -> transactions.add(transaction.begin()));
     }
+    application
+        .protocol()
+        .pollingFaults(PollingFault.Kind.COMMITS_BESIDE_TRANSACTION)
+        .forEach(commit -> committedFirst.add(commit.other()));
+    application
+        .protocol()
+        .pollingFaults(PollingFault.Kind.COMMITS_AHEAD_OF_TRANSACTION)
+        .forEach(commit -> committedFirst.remove(commit.other()));
     for (TransactionScope scope : application.transactions()) {
       scope.producer().ifPresent(producer -> producerByBegin.putIfAbsent(scope.begin(), producer));
     }
@@ -76,6 +89,14 @@ public final class TwoClusters {
    */
   public Problem ofOffsets(Problem problem, Site transaction) {
     return transactions.contains(transaction) ? ofOffsets(problem) : problem;
+  }
+
+  /**
+   * Returns whether the transaction that begins here cannot hold the offsets, and its consumer
+   * commits them only after it has committed. That is the best that two clusters allow.
+   */
+  public boolean commitInOrder(Site transaction) {
+    return transactions.contains(transaction) && committedFirst.contains(transaction);
   }
 
   /** Returns {@code problem} with advice that needs no offsets in the transaction. */

@@ -30,7 +30,9 @@ public record PipelineJoining(FactCollector facts) {
     scope.addConsumer(id);
     polls.stream()
         .flatMap(poll -> poll.round().committed().stream())
-        .forEach(earlier -> facts.protocol().addCommitBeside(earlier, path, id, scope));
+        .forEach(
+            earlier ->
+                facts.protocol().addCommitBeside(earlier, path, id, scope, /* committed= */ false));
     Rounds.change(id, invocation.state(), round -> round.in(scope));
   }
 

@@ -48,12 +48,15 @@ public record ConsumerCommits(FactCollector facts, PlainLoops loops) {
         polls.stream().noneMatch(poll -> commit.frame().loops().containsAll(poll.loops()));
     if (!behindLoop) {
       List<CallStep> path = commit.frame().path();
-      polls.stream()
-          .map(ConsumerTypestate.Polled::round)
-          .filter(round -> !round.positioned())
-          .filter(round -> !givesUp(round, commit))
-          .flatMap(round -> round.transaction().stream())
-          .forEach(scope -> facts.protocol().addCommitBeside(commit.site(), path, consumer, scope));
+      for (ConsumerTypestate.Polled poll : polls) {
+        Round round = poll.round();
+        boolean committed = round.outcome() == Round.Outcome.COMMITTED && !round.aborted();
+        if (round.transaction().isPresent() && !round.positioned() && !givesUp(round, commit)) {
+          facts
+              .protocol()
+              .addCommitBeside(commit.site(), path, consumer, round.transaction().get(), committed);
+        }
+      }
     }
   }
 
