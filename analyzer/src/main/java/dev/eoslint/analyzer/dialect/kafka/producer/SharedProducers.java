@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.kafka.producer;
 
+import dev.eoslint.analyzer.dialect.inject.RegisteredResources;
 import dev.eoslint.analyzer.dialect.inject.SingletonBeans;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
@@ -54,7 +55,9 @@ public final class SharedProducers {
   }
 
   private static boolean isOne(TypeSymbol type) {
-    return SingletonBeans.contains(type) || BeanMethods.makeOne(type);
+    return SingletonBeans.contains(type)
+        || BeanMethods.makeOne(type)
+        || RegisteredResources.contains(type);
   }
 
   private static boolean isStatic(String field, Instance holder) {
