@@ -89,7 +89,10 @@ final class ProtocolProofs {
     if (!contested) {
       return isFailed(call) ? seen.proof() : seen.proof().or(seen.ofAllPaths());
     }
-    return !isIdle(state) || seen.straight() || followsEnd(call, state)
+    // A handler that asks a lazy holder for the producer gets a new one only if the first creation
+    // has failed, so that path is not straight either.
+    boolean straight = seen.straight() && !(call.handling() && isUnused(state));
+    return !isIdle(state) || straight || followsEnd(call, state)
         ? seen.proof()
         : seen.proof().and(Proof.UNKNOWN_PATH);
   }

@@ -116,6 +116,7 @@ public sealed interface ProducerState {
    *     before it takes
    * @param leftOut the code that the handler leaves out for one element of a collection, when it
    *     goes on with the next one after nothing but a report
+   * @param onlyFatal whether the handler names nothing but errors that only allow to close
    */
   record Caught(
       Site handler,
@@ -123,7 +124,19 @@ public sealed interface ProducerState {
       boolean onlyReports,
       Site protectedBlock,
       boolean onlyCall,
-      Optional<Site> leftOut) {
+      Optional<Site> leftOut,
+      @Internal boolean onlyFatal) {
+
+    /** Creates the way into a handler that may catch more than fatal errors. */
+    public Caught(
+        Site handler,
+        String exception,
+        boolean onlyReports,
+        Site protectedBlock,
+        boolean onlyCall,
+        Optional<Site> leftOut) {
+      this(handler, exception, onlyReports, protectedBlock, onlyCall, leftOut, false);
+    }
 
     /** Returns the name of the exception without its package. */
     public String simpleName() {

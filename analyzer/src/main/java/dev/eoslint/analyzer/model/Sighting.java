@@ -46,4 +46,9 @@ public record Sighting(
         false,
         guarded);
   }
+
+  /** Returns this sighting with a proof that is at most as strong as {@code limit}. */
+  public Sighting limitedTo(Proof limit) {
+    return new Sighting(proof.and(limit), ofAllPaths.and(limit), straight, ownState, guarded);
+  }
 }

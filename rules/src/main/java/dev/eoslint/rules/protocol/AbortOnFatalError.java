@@ -32,6 +32,9 @@ import java.util.List;
 @Needs
 public final class AbortOnFatalError implements Rule {
 
+  private static final String REMOVE_ABORT =
+      "Remove the abort from this handler; close the producer and stop.";
+
   @Override
   public List<Problem> judge(KafkaApplication application) {
     List<Problem> problems = new ArrayList<>();
@@ -55,17 +58,21 @@ public final class AbortOnFatalError implements Rule {
   }
 
   private static Problem problem(Site abort, ProducerState.Failed failed) {
-    return withHandler(
-        Problem.at(
-                abort,
-                "abortTransaction() is called even if the producer was fenced%s."
-                    .formatted(handlerName(failed)))
-            .withWhy(
-                "The abort throws too, which hides the original error, and the producer is"
-                    + " never closed.")
-            .withFix(FatalErrors.CATCH_AND_STOP)
-            .withEvidence(EvidenceClass.FAILING_ABORT),
-        failed);
+    Problem problem =
+        withHandler(
+            Problem.at(
+                    abort,
+                    "abortTransaction() is called even if the producer was fenced%s."
+                        .formatted(handlerName(failed)))
+                .withWhy(
+                    "The abort throws too, which hides the original error, and the producer is"
+                        + " never closed."),
+            failed);
+    // In a catch-all, the abort is right for most failures. In a handler of fatal errors it never
+    // is.
+    return catchesOnlyFatal(failed)
+        ? problem.withFix(REMOVE_ABORT)
+        : problem.withFix(FatalErrors.CATCH_AND_STOP).withEvidence(EvidenceClass.FAILING_ABORT);
   }
 
   private static Problem swallowed(Site abort, ProducerState.Failed failed, ProducerCall next) {
@@ -75,7 +82,7 @@ public final class AbortOnFatalError implements Rule {
                 "abortTransaction() fails on a fenced producer%s, and the failure is ignored."
                     .formatted(handlerName(failed)))
             .withWhy("The loop continues with a producer on which every call fails.")
-            .withFix(FatalErrors.CATCH_AND_STOP)
+            .withFix(catchesOnlyFatal(failed) ? REMOVE_ABORT : FatalErrors.CATCH_AND_STOP)
             .withRelated(next.site(), "reuses the producer")
             .withSeverity(Severity.ERROR)
             .withProof(next.proofOf(failed)),
@@ -94,5 +101,9 @@ public final class AbortOnFatalError implements Rule {
         .caught()
         .map(caught -> problem.withRelated(caught.handler(), "the handler"))
         .orElse(problem);
+  }
+
+  private static boolean catchesOnlyFatal(ProducerState.Failed failed) {
+    return failed.caught().filter(ProducerState.Caught::onlyFatal).isPresent();
   }
 }

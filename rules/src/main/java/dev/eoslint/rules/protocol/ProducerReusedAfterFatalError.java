@@ -34,6 +34,9 @@ public final class ProducerReusedAfterFatalError implements Rule {
   private static final Set<String> CATCH_ALL =
       Set.of("Throwable", "Exception", "RuntimeException", "KafkaException", "ApiException");
 
+  private static final String STOP =
+      "leave the loop, or shut the application down if requests or a timer call this code again.";
+
   @Override
   public List<Problem> judge(KafkaApplication application) {
     List<Problem> problems = new ArrayList<>();
@@ -75,7 +78,7 @@ public final class ProducerReusedAfterFatalError implements Rule {
             "%s() is called on a producer that was closed after %s."
                 .formatted(call.kind().method(), caught.simpleName()))
         .withWhy("Every call on a closed producer throws.")
-        .withFix("Return or rethrow after closing the producer.")
+        .withFix("After closing the producer, " + STOP)
         .withRelated(caught.handler(), "catches the fatal error and continues")
         .withPath(call.path());
   }
@@ -86,7 +89,7 @@ public final class ProducerReusedAfterFatalError implements Rule {
             "%s() is called on the same producer after %s."
                 .formatted(call.kind().method(), caught.simpleName()))
         .withWhy("The error is fatal: every later call on this producer throws.")
-        .withFix("In the catch block, close the producer, then return or rethrow.")
+        .withFix("In the catch block, close the producer and " + STOP)
         .withRelated(caught.handler(), "catches the fatal error and continues")
         .withPath(call.path());
   }

@@ -22,6 +22,7 @@ import dev.eoslint.analyzer.dialect.kafka.producer.UnclosedProducers;
 import dev.eoslint.analyzer.dialect.kafka.transaction.Abandonment;
 import dev.eoslint.analyzer.dialect.kafka.transaction.ExecutionEnds;
 import dev.eoslint.analyzer.dialect.kafka.transaction.ForbiddenCalls;
+import dev.eoslint.analyzer.dialect.kafka.transaction.NextRequests;
 import dev.eoslint.analyzer.dialect.kafka.transaction.RedundantWaits;
 import dev.eoslint.analyzer.dialect.kafka.typestate.ProducerTypestate;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
@@ -71,6 +72,7 @@ public final class KafkaClientSemantics implements LibrarySemantics {
   private final RedundantWaits waits;
   private final SendResults results;
   private final HeldRecords held;
+  private final NextRequests nextRequests;
 
   /** Creates semantics that tell {@code facts} what they see. */
   public KafkaClientSemantics(ConfigConstants constants, FactCollector facts) {
@@ -85,6 +87,7 @@ public final class KafkaClientSemantics implements LibrarySemantics {
     this.offsets = new OffsetSemantics(facts);
 
     this.resends = new Resends(facts);
+    this.nextRequests = new NextRequests(facts);
   }
 
   @Override
@@ -142,6 +145,7 @@ public final class KafkaClientSemantics implements LibrarySemantics {
     } else if (KafkaTypes.isProducer(invocation.type())) {
       startFollowing(invocation);
       ForbiddenCalls.note(invocation);
+      nextRequests.attempts(invocation);
       return Optional.of(ProducerFailures.of(invocation));
     } else if (KafkaTypes.isConsumer(invocation.type())) {
       consumers.attempts(invocation);
@@ -200,6 +204,7 @@ public final class KafkaClientSemantics implements LibrarySemantics {
     new UnclosedProducers(facts).executionEnds(state, exception.isEmpty(), frame.detachments());
     if (exception.isEmpty()) {
       held.executionEnds(state, frame.detachments());
+      nextRequests.returns(state, frame);
     }
   }
 

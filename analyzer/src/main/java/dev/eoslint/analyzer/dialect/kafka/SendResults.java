@@ -267,8 +267,10 @@ final class SendResults {
     Optional<Integer> future = futureOf(invocation);
     if (future.isEmpty()) {
       return Optional.empty();
-    } else if (!invocation.method().equals("get") || !isPlain(future.get())) {
+    } else if (!invocation.method().equals("get")) {
       return Optional.of(List.of(Failure.of(Failure.UNCHECKED)));
+    } else if (!isPlain(future.get())) {
+      return Optional.of(failuresInTransaction(invocation));
     }
     List<String> exceptions =
         invocation.arguments().isEmpty()
@@ -279,6 +281,17 @@ final class SendResults {
         exceptions.stream()
             .map(exception -> new Failure(exception, status -> Optional.of(failed)))
             .toList());
+  }
+
+  /** An interrupt is left out: it usually means a shutdown, which ends the transaction anyway. */
+  private static List<Failure> failuresInTransaction(Invocation get) {
+    List<String> exceptions =
+        get.arguments().isEmpty()
+            ? List.of(Failure.UNCHECKED, EXECUTION_FAILED)
+            : List.of(Failure.UNCHECKED, EXECUTION_FAILED, TOO_LATE);
+    return exceptions.stream()
+        .map(exception -> new Failure(exception, status -> Optional.of(status.afterUnseenUse())))
+        .toList();
   }
 
   private Optional<Integer> futureOf(Invocation invocation) {

@@ -173,7 +173,7 @@ record ErrorOperators(Subscription subscription) {
             ? made.arguments().get(0).text().orElse(Failure.ANYTHING)
             : Failure.ANYTHING;
     return new Typestate.Handler(
-        site, exception, false, made.site(), Optional.empty(), Optional.empty(), Set.of());
+        site, List.of(exception), false, made.site(), Optional.empty(), Optional.empty(), Set.of());
   }
 
   /** Goes on behind the exceptions as {@code way} says, and meets the way without any. */

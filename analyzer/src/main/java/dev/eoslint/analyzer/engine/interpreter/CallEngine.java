@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.exception.Exits;
 import dev.eoslint.analyzer.engine.exception.Thrown;
+import dev.eoslint.analyzer.engine.query.FieldWrites;
 import dev.eoslint.analyzer.engine.query.QueryDecisions;
 import dev.eoslint.analyzer.engine.query.Thresholds;
 import dev.eoslint.analyzer.engine.spi.Engine;
@@ -14,6 +15,7 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -95,6 +97,12 @@ record CallEngine(Interpreter interpreter, Exits exits) implements Engine {
   @Override
   public boolean isThreshold(Site condition) {
     return interpreter.thresholds().contains(condition);
+  }
+
+  @Override
+  public boolean isReassigned(FieldSymbol field) {
+    FieldWrites writes = interpreter.laterChanges().writes();
+    return writes.isAssignedInUse(field) && !writes.isLazy(field);
   }
 
   @Override

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.Witnesses;
 import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import java.util.Set;
 
 /**
@@ -16,16 +17,7 @@ import java.util.Set;
  */
 record LibraryControlFlow(Relevance relevance) {
   private static final Set<String> PASSIVE =
-      Set.of(
-          "sleep",
-          "interrupt",
-          "printStackTrace",
-          "log",
-          "exit",
-          "halt",
-          "format",
-          "valueOf",
-          "<init>");
+      Set.of("sleep", "interrupt", "printStackTrace", "log", "format", "valueOf", "<init>");
 
   void note(Invocation call) {
     if (!Witnesses.existIn(call.state()) || isUnderstood(call)) {
@@ -48,6 +40,7 @@ record LibraryControlFlow(Relevance relevance) {
   private boolean isUnderstood(Invocation call) {
     return Reporting.isReport(call.method())
         || PASSIVE.contains(call.method())
+        || LibraryMethod.EXITS.has(call.typeName(), call.method())
         || call.type().filter(relevance::isClient).isPresent();
   }
 

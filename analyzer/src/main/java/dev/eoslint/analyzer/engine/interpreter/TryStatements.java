@@ -233,10 +233,9 @@ final class TryStatements {
 
   private Typestate.Handler describe(
       Statement.Catch handler, Statement.Try attempt, ExecutionContext at) {
-    JavaType type = at.frame().type().resolve(handler.types().get(0));
     return new Typestate.Handler(
         handler.site(),
-        type.name(),
+        handler.types().stream().map(type -> at.frame().type().resolve(type).name()).toList(),
         reporting.isAllOf(handler.body().statements(), at.frame().type()),
         attempt.body().site(),
         at.state().protocol().hasClient()

@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -105,6 +106,9 @@ public interface Engine {
    * reached some limit.
    */
   boolean isThreshold(Site condition);
+
+  /** Returns whether code gives {@code field} another value once its object is in use. */
+  boolean isReassigned(FieldSymbol field);
 
   /** Returns whether such a condition only holds when a count or a size has reached some number. */
   boolean isCount(Site condition);

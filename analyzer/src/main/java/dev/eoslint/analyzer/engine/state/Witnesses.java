@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.engine.witness.Condition;
 import dev.eoslint.analyzer.engine.witness.Origin;
+import dev.eoslint.analyzer.engine.witness.PathTrace;
 import dev.eoslint.analyzer.engine.witness.Step;
 import dev.eoslint.analyzer.engine.witness.Witness;
 import dev.eoslint.analyzer.model.Sighting;
@@ -161,6 +162,11 @@ public final class Witnesses {
             .changeWitnesses(id, (status, witness) -> witness.then(new Step.ExpectedFailure()));
       }
     }
+  }
+
+  /** Returns the conditions and handlers that all paths to this place have passed. */
+  public static PathTrace wayTo(State state) {
+    return state.protocol().way();
   }
 
   public static boolean existIn(State state) {

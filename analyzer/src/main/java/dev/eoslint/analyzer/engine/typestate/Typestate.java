@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.engine.typestate;
 
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.model.Site;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -77,7 +78,7 @@ public interface Typestate {
    * A handler that catches an exception.
    *
    * @param site the {@code catch}
-   * @param exception qualified name of the first type that it names
+   * @param exceptions qualified names of the types that it names
    * @param onlyReports whether it does no more than to write logs
    * @param protectedBlock the block whose exceptions it catches
    * @param singleCall the call of that block, if it makes just one, without arguments
@@ -87,7 +88,7 @@ public interface Typestate {
    */
   record Handler(
       Site site,
-      String exception,
+      List<String> exceptions,
       boolean onlyReports,
       Site protectedBlock,
       Optional<Site> singleCall,
@@ -96,7 +97,13 @@ public interface Typestate {
 
     /** Copies the types. */
     public Handler {
+      exceptions = List.copyOf(exceptions);
       earlier = Set.copyOf(earlier);
+    }
+
+    /** Returns the first type that it names. */
+    public String exception() {
+      return exceptions.get(0);
     }
   }
 

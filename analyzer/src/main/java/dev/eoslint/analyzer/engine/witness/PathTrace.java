@@ -101,4 +101,10 @@ public final class PathTrace {
   private PathTrace withoutLast() {
     return before == null ? EMPTY : before;
   }
+
+  /** Returns whether the path has passed a test of the program's own state, such as a flag. */
+  public boolean testsOwnState() {
+    return steps().stream()
+        .anyMatch(step -> step instanceof Step.Branch branch && !branch.condition().isExternal());
+  }
 }

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.dialect.kafka.api;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.knowledge.library.Exceptions;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -27,6 +28,7 @@ public final class KafkaExceptions {
   public static final String WAKEUP = ERRORS + "WakeupException";
   public static final String COMMIT_FAILED = PACKAGE + "clients.consumer.CommitFailedException";
 
+  private static final String OUT_OF_ORDER = ERRORS + "OutOfOrderSequenceException";
   private static final Set<String> FATAL = ApiTables.types("fatal-exceptions");
 
   private static final Set<String> CATCH_ALL =
@@ -42,7 +44,7 @@ public final class KafkaExceptions {
   private static final Set<String> TELL_MORE =
       Set.of(
           ERRORS + "InvalidProducerEpochException",
-          ERRORS + "OutOfOrderSequenceException",
+          OUT_OF_ORDER,
           ERRORS + "TransactionAbortableException",
           ERRORS + "AuthenticationException",
           ERRORS + "FencedInstanceIdException",
@@ -87,5 +89,14 @@ public final class KafkaExceptions {
   /** Returns whether a transactional producer can only be closed after {@code exception}. */
   public static boolean isFatal(String exception) {
     return FATAL.contains(exception);
+  }
+
+  /**
+   * Returns whether a handler of these types is meant for fatal errors alone. Kafka's own example
+   * lists {@code OutOfOrderSequenceException} with them, although it allows an abort.
+   */
+  public static boolean areAllFatal(List<String> exceptions) {
+    return exceptions.stream().anyMatch(KafkaExceptions::isFatal)
+        && exceptions.stream().allMatch(each -> isFatal(each) || each.equals(OUT_OF_ORDER));
   }
 }

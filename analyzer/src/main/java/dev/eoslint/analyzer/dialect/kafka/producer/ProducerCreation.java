@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.dialect.kafka.typestate.ProducerTypestate;
 import dev.eoslint.analyzer.dialect.kafka.typestate.Sightings;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.query.LazyGetters;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.engine.state.State;
@@ -181,7 +182,7 @@ public record ProducerCreation(FactCollector facts) {
             .anyMatch(
                 sameId ->
                     isClosed(sameId, invocation.state()) || isStartedAgain(sameId, invocation));
-    return replaces || sameIdProducers.isEmpty()
+    return replaces || sameIdProducers.isEmpty() || retriesLazyCreation(invocation)
         ? new Copies.One()
         : several(sameIdProducers.iterator().next(), invocation);
   }
@@ -224,6 +225,12 @@ public record ProducerCreation(FactCollector facts) {
       }
     }
     return sameIdProducers;
+  }
+
+  /** A handler finds a lazy holder empty only if the first producer failed before it was stored. */
+  private static boolean retriesLazyCreation(Invocation creation) {
+    return creation.frame().handlesException()
+        && LazyGetters.callsSinceFirstUse(creation.site(), creation.frame()).isPresent();
   }
 
   private static boolean isClosed(int object, State state) {

@@ -25,10 +25,14 @@ import java.util.Set;
  * <p>Source: KIP-98.
  */
 public record SameIdProducers(FactCollector facts) {
-  /** Returns whether the tasks that each make this call are proven to overlap there. */
+  /**
+   * Returns whether the tasks that each make this call are proven to overlap there. In a handler,
+   * that would take a failure in each of them.
+   */
   static boolean runsAtOnce(Invocation call) {
     Frame frame = call.frame();
     return !frame.isStartup()
+        && !frame.handlesException()
         && !frame.isPerhapsRun()
         && !frame.isConditionalInLoop()
         && frame.locks().isEmpty()

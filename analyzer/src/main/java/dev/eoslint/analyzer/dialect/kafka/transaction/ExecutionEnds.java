@@ -26,6 +26,7 @@ import dev.eoslint.analyzer.model.TransactionEnd;
 import dev.eoslint.analyzer.model.TransactionEnd.Outcome;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** What is left open or broken when code ends that nothing in view goes on from. */
 public record ExecutionEnds(FactCollector facts, State state, Frame frame) {
@@ -109,7 +110,10 @@ public record ExecutionEnds(FactCollector facts, State state, Frame frame) {
     boolean inOwnThread =
         ProducerCreation.threadOf(producer, state).equals(Optional.of(frame.detachments()));
     boolean outlives = !inOwnThread || (livesOn(producer) && !Origin.isOnMainThread(frame));
-    boolean ofStarter = !inOwnThread && !isFromOutside(producer) && frame.detachments() > 0;
+    boolean ofStarter =
+        !inOwnThread
+            && frame.detachments() > 0
+            && (!isFromOutside(producer) || isOfCreatedObject(producer));
     boolean mayBeClosed =
         isClosedByAnotherThread(producer)
             || ofStarter
@@ -127,6 +131,14 @@ public record ExecutionEnds(FactCollector facts, State state, Frame frame) {
         .isPresent();
   }
 
+  /**
+   * The task of {@code worker = new Thread(this::work)} is interpreted before the constructor has
+   * set the other fields, so the object's own producer seems to come from outside.
+   */
+  private boolean isOfCreatedObject(int producer) {
+    return isInFieldOf(Instance::isCreated, producer);
+  }
+
   /** {@code producers.values().forEach(Producer::close)} closes objects that are not followed. */
   private boolean isInCollection(int producer) {
     return state.objectIds().stream()
@@ -138,9 +150,13 @@ public record ExecutionEnds(FactCollector facts, State state, Frame frame) {
 
   /** A pool that is out of view may end the transaction of what it gets back. */
   private boolean isHandedOut(int producer) {
+    return isInFieldOf(Instance::isHandedOut, producer);
+  }
+
+  private boolean isInFieldOf(Predicate<Instance> holders, int producer) {
     return state.objectIds().stream()
         .flatMap(id -> state.object(id, Instance.class).stream())
-        .filter(Instance::isHandedOut)
+        .filter(holders)
         .flatMap(holder -> holder.fields().values().stream())
         .anyMatch(field -> FixedSuppliers.objectsBehind(field, state).contains(producer));
   }

@@ -162,6 +162,7 @@ public sealed interface ProducerTypestate extends Typestate
         handler.onlyReports(),
         handler.protectedBlock(),
         onlyCall && handler.earlier().stream().noneMatch(KafkaExceptions::isLate),
-        handler.leftOut());
+        handler.leftOut(),
+        KafkaExceptions.areAllFatal(handler.exceptions()));
   }
 }

@@ -37,10 +37,10 @@ public class Courier implements Runnable {
       out.abortTransaction();
       throw new IllegalStateException(e);
     } catch (ExecutionException e) {
-      out.abortTransaction(); // expect: transaction-call-out-of-order (unproven)
+      out.abortTransaction();
       throw new IllegalStateException(e);
     } catch (TimeoutException e) {
-      out.abortTransaction(); // expect: transaction-call-out-of-order (unproven)
+      out.abortTransaction();
       throw new IllegalStateException(e);
     }
   }
