@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.facts;
 
 import dev.eoslint.analyzer.model.CallStep;
+import dev.eoslint.analyzer.model.Explanation;
 import dev.eoslint.analyzer.model.PollingFault;
 import dev.eoslint.analyzer.model.Site;
 import java.util.HashSet;
@@ -40,16 +41,15 @@ public final class ProtocolFacts {
    */
   public void addCommitBeside(
       Site commit, List<CallStep> path, int consumer, ScopeFact transaction, boolean committed) {
-    List<PollingFault.Kind> kinds =
-        committed
-            ? List.of(PollingFault.Kind.COMMITS_BESIDE_TRANSACTION)
-            : List.of(
-                PollingFault.Kind.COMMITS_BESIDE_TRANSACTION,
-                PollingFault.Kind.COMMITS_AHEAD_OF_TRANSACTION);
-    for (PollingFault.Kind kind : kinds) {
-      PollingFault fault = new PollingFault(kind, commit, transaction.begin(), path);
-      commitsBeside.add(new CommitBeside(fault, consumer, transaction));
-    }
+    PollingFault fault =
+        new PollingFault(
+            PollingFault.Kind.COMMITS_BESIDE_TRANSACTION,
+            commit,
+            transaction.begin(),
+            path,
+            Explanation.NONE,
+            committed);
+    commitsBeside.add(new CommitBeside(fault, consumer, transaction));
   }
 
   Stream<PollingFault> commitsBeside() {

@@ -10,9 +10,22 @@ import java.util.List;
  * @param other the call that it is wrong together with
  * @param path the calls that lead to {@code site} from an entry point, outermost first
  * @param explanation the framework's own words for it
+ * @param afterCommit whether a consumer's commit beside a transaction comes after that has
+ *     committed
  */
 public record PollingFault(
-    Kind kind, Site site, Site other, List<CallStep> path, Explanation explanation) {
+    Kind kind,
+    Site site,
+    Site other,
+    List<CallStep> path,
+    Explanation explanation,
+    @Internal boolean afterCommit) {
+
+  /** Creates a fault that is not known to follow the commit of a transaction. */
+  public PollingFault(
+      Kind kind, Site site, Site other, List<CallStep> path, Explanation explanation) {
+    this(kind, site, other, path, explanation, false);
+  }
 
   /** Creates a fault of a plain consumer. */
   public PollingFault(Kind kind, Site site, Site other, List<CallStep> path) {
@@ -67,12 +80,6 @@ public record PollingFault(
      * none. The consumer is created at {@code other}.
      */
     @Internal
-    SEEKS_BEFORE_EACH_POLL,
-    /**
-     * A {@link #COMMITS_BESIDE_TRANSACTION} with the same sites can happen although the transaction
-     * has not committed: before it, during it or after its abort.
-     */
-    @Internal
-    COMMITS_AHEAD_OF_TRANSACTION
+    SEEKS_BEFORE_EACH_POLL
   }
 }

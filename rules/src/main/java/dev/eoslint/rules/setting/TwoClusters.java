@@ -37,7 +37,7 @@ public final class TwoClusters {
           + " topic.";
 
   private final Set<Site> transactions = new HashSet<>();
-  private final Set<Site> committedFirst = new HashSet<>();
+  private final Map<Site, Boolean> committedFirst = new HashMap<>();
   private final Set<Site> sends = new HashSet<>();
   private final Map<Site, Producer> producerBySend = new HashMap<>();
   private final Map<Site, Producer> producerByBegin = new HashMap<>();
@@ -51,14 +51,10 @@ public final class TwoClusters {
           .filter(transaction -> spans(pipeline, transaction))
           .forEach(transaction -> transactions.add(transaction.begin()));
     }
-    application
-        .protocol()
-        .pollingFaults(PollingFault.Kind.COMMITS_BESIDE_TRANSACTION)
-        .forEach(commit -> committedFirst.add(commit.other()));
-    application
-        .protocol()
-        .pollingFaults(PollingFault.Kind.COMMITS_AHEAD_OF_TRANSACTION)
-        .forEach(commit -> committedFirst.remove(commit.other()));
+    for (PollingFault commit :
+        application.protocol().pollingFaults(PollingFault.Kind.COMMITS_BESIDE_TRANSACTION)) {
+      committedFirst.merge(commit.other(), commit.afterCommit(), Boolean::logicalAnd);
+    }
     for (TransactionScope scope : application.transactions()) {
       scope.producer().ifPresent(producer -> producerByBegin.putIfAbsent(scope.begin(), producer));
     }
@@ -96,7 +92,7 @@ public final class TwoClusters {
    * commits them only after it has committed. That is the best that two clusters allow.
    */
   public boolean commitInOrder(Site transaction) {
-    return transactions.contains(transaction) && committedFirst.contains(transaction);
+    return transactions.contains(transaction) && committedFirst.getOrDefault(transaction, false);
   }
 
   /** Returns {@code problem} with advice that needs no offsets in the transaction. */
