@@ -96,6 +96,18 @@ final class ErrorHandlerCuresTest {
   }
 
   @Test
+  void pooledBeanKeepsItsClosedProducerButOneOfARequestDoesNot() throws IOException {
+    service("catch (ProducerFencedException e) { producer.close(); }");
+    project
+        .replace(RELAY, "@PostMapping", "@jakarta.ws.rs.POST")
+        .replace(RELAY, "@RestController", "@jakarta.ejb.Stateless");
+    assertThat(project.failing()).contains(REUSED);
+
+    project.replace(RELAY, "ejb.Stateless", "enterprise.context.RequestScoped");
+    assertThat(project.failing()).doesNotContain(REUSED);
+  }
+
+  @Test
   void abortThatAlsoServesOtherFailuresStaysLowered() throws IOException {
     service(
         "catch (ProducerFencedException | SerializationException e) { producer.abortTransaction(); throw e; }");

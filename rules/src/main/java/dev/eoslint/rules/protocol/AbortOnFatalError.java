@@ -71,7 +71,9 @@ public final class AbortOnFatalError implements Rule {
     // In a catch-all, the abort is right for most failures. In a handler of fatal errors it never
     // is.
     return catchesOnlyFatal(failed)
-        ? problem.withFix(REMOVE_ABORT)
+        ? problem
+            .withWhy("The abort throws too, which skips the rest of the handler.")
+            .withFix(REMOVE_ABORT)
         : problem.withFix(FatalErrors.CATCH_AND_STOP).withEvidence(EvidenceClass.FAILING_ABORT);
   }
 

@@ -31,11 +31,19 @@ public final class SingletonBeans {
   private static final Set<String> OTHER_SCOPES =
       Set.of("Scope", "Prototype", "Stateless", "Stateful", "Dependent");
 
+  private static final Set<String> ENTERPRISE_BEANS =
+      Set.of(
+          "jakarta.ejb.Singleton",
+          "jakarta.ejb.Stateless",
+          "javax.ejb.Singleton",
+          "javax.ejb.Stateless");
+
   private SingletonBeans() {}
 
   /** Returns whether this is the name of an annotation that this class asks for. */
   public static boolean isKnown(String qualifiedName) {
     return OF_SINGLETONS.contains(qualifiedName)
+        || ENTERPRISE_BEANS.contains(qualifiedName)
         || GRPC.contains(qualifiedName)
         || SERVLETS.contains(qualifiedName);
   }
@@ -48,6 +56,11 @@ public final class SingletonBeans {
             || isGrpcService(type)
             || isServlet(type);
     return one && !hasOtherScope(annotations);
+  }
+
+  /** Returns whether {@code type} is an enterprise bean that serves one caller after another. */
+  public static boolean isReusedInTurns(TypeSymbol type) {
+    return Annotated.find(type.declaration().annotations(), ENTERPRISE_BEANS, type).isPresent();
   }
 
   /** Returns whether an annotation gives what it stands on another scope than the whole program. */

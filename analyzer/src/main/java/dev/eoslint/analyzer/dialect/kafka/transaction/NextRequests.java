@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.kafka.transaction;
 
 import dev.eoslint.analyzer.dialect.inject.Handlers;
+import dev.eoslint.analyzer.dialect.inject.SingletonBeans;
 import dev.eoslint.analyzer.dialect.kafka.producer.SharedProducers;
 import dev.eoslint.analyzer.dialect.kafka.typestate.FatalError;
 import dev.eoslint.analyzer.dialect.kafka.typestate.ProducerTypestate;
@@ -113,8 +114,13 @@ public final class NextRequests {
    */
   private boolean isUsedAgain(Begin begin, Sightings end) {
     return !begin.way().testsOwnState()
-        && SharedProducers.isShared(end.producer(), end.state(), facts)
+        && outlivesCall(end)
         && holdersOf(end).noneMatch(begin.call().engine()::isReassigned);
+  }
+
+  private boolean outlivesCall(Sightings end) {
+    return SharedProducers.isShared(end.producer(), end.state(), facts)
+        || holdersOf(end).map(FieldSymbol::owner).anyMatch(SingletonBeans::isReusedInTurns);
   }
 
   /**
