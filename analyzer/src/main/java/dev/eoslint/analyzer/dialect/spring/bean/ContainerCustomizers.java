@@ -43,8 +43,8 @@ public record ContainerCustomizers(ModuleContext module) {
                         || argument.simpleName().equals("ConcurrentMessageListenerContainer"));
   }
 
-  /** Returns whether code calls {@code setter}, and does so only in such beans. */
-  public boolean areOnlyCallersOf(String setter) {
+  /** Returns whether code calls {@code setter}, and only in customizers that Boot ignores. */
+  public boolean onlyIgnoredOnesCall(String setter) {
     JavaProject project = module.project();
     List<MethodSymbol> callers =
         project.filesContaining(setter).stream()
@@ -52,11 +52,11 @@ public record ContainerCustomizers(ModuleContext module) {
             .flatMap(TypeSymbol::declaredMethods)
             .filter(method -> CalledNames.in(method.declaration()).contains(setter))
             .toList();
-    return !callers.isEmpty() && callers.stream().allMatch(ContainerCustomizers::isOfCustomizer);
+    return !callers.isEmpty() && callers.stream().allMatch(this::isOfIgnoredCustomizer);
   }
 
-  private static boolean isOfCustomizer(MethodSymbol method) {
+  private boolean isOfIgnoredCustomizer(MethodSymbol method) {
     return Stream.concat(Stream.of(method.returnType()), method.owner().superTypes().stream())
-        .anyMatch(type -> type.simpleName().equals(NAME));
+        .anyMatch(type -> type.simpleName().equals(NAME) && !applies(type));
   }
 }

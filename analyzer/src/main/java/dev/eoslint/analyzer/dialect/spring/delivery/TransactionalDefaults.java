@@ -130,12 +130,12 @@ final class TransactionalDefaults {
 
   /**
    * A post-processor or start-up code can set it on containers that already exist. A customizer
-   * cannot: had it been applied to a factory that is fully known, that would show.
+   * that Boot ignores cannot, unless code out of view gives it to the factory.
    */
   private boolean mayGetStopLater(ListenerContainer container) {
     return !anyFactorySetsStop
         && beans.mentions(STOP_SETTER)
-        && !(container.complete() && customizers.areOnlyCallersOf(STOP_SETTER));
+        && !(container.complete() && customizers.onlyIgnoredOnesCall(STOP_SETTER));
   }
 
   private String stopOnBootsFactory() {
