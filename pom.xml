@@ -738,10 +738,6 @@
     <!-- Adds sources and Javadoc. See docs/internals/releasing.md. -->
     <profile>
       <id>release</id>
-      <properties>
-        <!-- The names of local variables are a tenth of the jars, which count against Maven Central's allowance. -->
-        <maven.compiler.debuglevel>lines,source</maven.compiler.debuglevel>
-      </properties>
       <build>
         <plugins>
           <plugin>

@@ -90,6 +90,19 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <!-- The names of local variables would add a tenth to the jar, which counts twice against Maven Central's allowance. -->
+          <execution>
+            <id>default-compile</id>
+            <configuration>
+              <debuglevel>lines,source</debuglevel>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <excludes>
