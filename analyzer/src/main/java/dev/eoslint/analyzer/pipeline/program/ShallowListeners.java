@@ -48,18 +48,25 @@ public final class ShallowListeners implements SkipPolicy {
 
   /**
    * A demand with entries is after all flows that run the code of some finding, and a skipped call
-   * would hide one. Poll loops are interpreted in depth, so after them a second run of the unit
-   * would cost more than skipping can save.
+   * would hide one.
    */
   private boolean isShallow(Trace trace) {
     return demand.entries().isEmpty()
         && trace.delivery().isPresent()
-        && facts.traces().stream().noneMatch(it -> it.consumes() && it.listener().isEmpty())
+        && facts.traces().stream().noneMatch(ShallowListeners::isCostlyToRepeat)
         && trace
             .listener()
             .filter(flow -> !inDepth.contains(flow.entry()))
             .filter(flow -> !matter(FlowTraits.beforeRun(flow, trace), demand))
             .isPresent();
+  }
+
+  /**
+   * After a poll loop, or other code outside listeners that has spent its whole budget, a second
+   * run of the unit would cost more than skipping can save.
+   */
+  private static boolean isCostlyToRepeat(Trace trace) {
+    return trace.listener().isEmpty() && (trace.consumes() || trace.givenUp().isPresent());
   }
 
   @Override
