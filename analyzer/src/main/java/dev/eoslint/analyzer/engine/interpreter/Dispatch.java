@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.engine.dispatch.CallTargets;
 import dev.eoslint.analyzer.engine.dispatch.EvaluatedCall;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.jdk.ComposedFunctions;
+import dev.eoslint.analyzer.engine.jdk.ExecutorSemantics;
 import dev.eoslint.analyzer.engine.jdk.OptionalSemantics;
 import dev.eoslint.analyzer.engine.query.FieldChanges;
 import dev.eoslint.analyzer.engine.spi.Engine.Timing;
@@ -61,7 +62,7 @@ record Dispatch(Interpreter interpreter) {
               .map(map -> call(map, call, at))
               .toList());
     } else if (receiver instanceof AbstractValue.Choice choice) {
-      return onOneOf(choice.alternatives(), call, at);
+      return onOneOf(ExecutorSemantics.withoutCovered(choice.alternatives(), at.state()), call, at);
     }
     Optional<HeapObject> object = at.state().object(receiver, HeapObject.class);
     if (object.isEmpty()) {

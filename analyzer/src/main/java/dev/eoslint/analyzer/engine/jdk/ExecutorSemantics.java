@@ -4,9 +4,11 @@ import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Engine.Timing;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.knowledge.library.LibraryTypes;
+import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +19,7 @@ import java.util.Set;
  * tasks run on another thread but one after the other, so tasks that a loop submits are not taken
  * to be concurrent.
  */
-final class ExecutorSemantics implements LibrarySemantics {
+public final class ExecutorSemantics implements LibrarySemantics {
 
   private static final String EXECUTORS = "java.util.concurrent.Executors";
   private static final Set<String> POOLS =
@@ -42,6 +44,30 @@ final class ExecutorSemantics implements LibrarySemantics {
       return Optional.of(new AbstractValue.Opaque(invocation.type(), result.sources()));
     }
     return Optional.empty();
+  }
+
+  /**
+   * Returns the possible receivers of a call, without those that another one covers. An unknown
+   * executor may run tasks in any order, so a single thread beside it adds nothing but a second run
+   * of each task.
+   */
+  public static List<AbstractValue> withoutCovered(List<AbstractValue> receivers, State state) {
+    boolean anyUnknown =
+        receivers.stream()
+            .anyMatch(
+                each ->
+                    each instanceof AbstractValue.Opaque opaque
+                        && opaque.type().flatMap(JavaType::symbol).isEmpty());
+    return anyUnknown
+        ? receivers.stream().filter(each -> !isOneThread(each, state)).toList()
+        : receivers;
+  }
+
+  private static boolean isOneThread(AbstractValue executor, State state) {
+    return state
+        .object(executor, HeapObject.LibraryObject.class)
+        .filter(it -> it.type().is(LibraryTypes.ONE_THREAD))
+        .isPresent();
   }
 
   private static boolean createsOneThread(Invocation invocation) {

@@ -200,4 +200,21 @@ final class ClosuresTest {
         .contains("open by java.lang.IllegalStateException")
         .doesNotContain("open");
   }
+
+  @Test
+  void aTaskRunsOnceIfItsExecutorIsOneThreadOrUnknown() {
+    Probe probe =
+        run(
+            """
+            java.util.concurrent.Executor pool = lookUp();
+            if (args.length > 0) {
+              pool = java.util.concurrent.Executors.newSingleThreadExecutor();
+            }
+            for (String each : args) {
+              pool.execute(() -> see("task"));
+            }
+            """);
+
+    assertThat(probe.facts()).extracting(Probe.Sighting::repeatedElsewhere).containsExactly(true);
+  }
 }
