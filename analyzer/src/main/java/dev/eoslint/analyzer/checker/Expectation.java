@@ -35,7 +35,7 @@ record Expectation(
   static Expectation of(BranchChoices route, Function<BranchChoices, Run> runner) {
     List<BranchChoices> routes = new ArrayList<>(List.of(route));
     List<Run> runs = new ArrayList<>();
-    for (int index = 0; index < routes.size() && index < MOST_LOADS; index++) {
+    for (int index = 0; index < routes.size(); index++) {
       BranchChoices load = routes.get(index);
       Run run = runner.apply(load.settlingAs(load));
       runs.add(run);
@@ -45,6 +45,7 @@ record Expectation(
                   choice.kind() == Choice.Kind.LOAD && !load.choices().containsKey(choice.symbol()))
           .map(load::against)
           .filter(other -> !routes.contains(other))
+          .limit(MOST_LOADS - routes.size())
           .forEach(routes::add);
     }
     Run best =

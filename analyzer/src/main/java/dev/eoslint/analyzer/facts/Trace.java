@@ -249,9 +249,9 @@ public final class Trace {
   /** Returns the matching steps, without the start-up work of beans, which is no listener's. */
   public Stream<TracedStep> steps(Predicate<TracedStep> filter) {
     return steps.values().stream()
+        .filter(filter)
         .filter(step -> !step.frame().isStartup())
-        .filter(step -> delivery.isEmpty() || !step.frame().isIn(Frame.Background.class))
-        .filter(filter);
+        .filter(step -> delivery.isEmpty() || !step.frame().isIn(Frame.Background.class));
   }
 
   public Stream<TracedStep> steps(Operation.Basic kind) {

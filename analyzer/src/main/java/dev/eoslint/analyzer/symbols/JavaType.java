@@ -109,7 +109,7 @@ public final class JavaType {
 
   @Override
   public int hashCode() {
-    return name.hashCode();
+    return arguments.isEmpty() ? name.hashCode() : 31 * name.hashCode() + arguments.hashCode();
   }
 
   @Override

@@ -48,7 +48,9 @@ final class Counters {
             .map(Annotation::simpleName)
             .noneMatch(BOUND::contains)
         && declared.initialiser().stream().allMatch(Expression.Literal.class::isInstance)
-        && areSteps(TreeWalk.find(Expression.class, field.owner().declaration()), declared.name());
+        && areSteps(
+            TreeWalk.findMentioning(declared.name(), Expression.class, field.owner().declaration()),
+            declared.name());
   }
 
   private static boolean areSteps(Stream<Expression> code, String variable) {

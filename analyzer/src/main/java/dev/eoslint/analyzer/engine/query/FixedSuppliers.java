@@ -165,7 +165,10 @@ public final class FixedSuppliers {
                 field.declaration().initialiser().map(it -> valueOf(it, owner)).stream(),
                 writers.flatMap(
                     writer ->
-                        TreeWalk.find(Expression.Assignment.class, writer.declaration())
+                        TreeWalk.findMentioning(
+                                field.declaration().name(),
+                                Expression.Assignment.class,
+                                writer.declaration())
                             .filter(it -> Syntax.names(it.target(), field.declaration().name()))
                             .map(it -> valueOf(it.value(), writer))))
             .toList();

@@ -52,7 +52,8 @@ public final class StaticAssignments {
    */
   public static boolean isAssignedInOwnFile(FieldSymbol field) {
     return field.owner().file().types().stream()
-        .flatMap(type -> TreeWalk.find(Expression.class, type))
+        .flatMap(
+            type -> TreeWalk.findMentioning(field.declaration().name(), Expression.class, type))
         .filter(
             each ->
                 each.assigned()

@@ -88,6 +88,10 @@ public final class ProtocolStates {
     statuses.get(id).ifPresent(possible -> set(id, possible.withWitnesses(change)));
   }
 
+  void noteGuessedFailure() {
+    statuses = statuses.replaceAll(TypestateTags.WITNESSED, GuardedTypestates::afterGuessedFailure);
+  }
+
   Set<Typestate> of(int id) {
     return statuses.get(id).map(GuardedTypestates::all).orElseGet(Set::of);
   }

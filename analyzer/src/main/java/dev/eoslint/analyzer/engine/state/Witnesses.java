@@ -137,7 +137,7 @@ public final class Witnesses {
 
   /** Notes an exception from a call that is not known to throw. */
   public static void guessedFailure(State state) {
-    add(new Step.Failure(false), state);
+    state.protocol().noteGuessedFailure();
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.engine.typestate;
 
 import dev.eoslint.analyzer.engine.domain.IdMap;
+import dev.eoslint.analyzer.engine.witness.Step;
 import dev.eoslint.analyzer.engine.witness.Witness;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -42,6 +43,12 @@ public final class GuardedTypestates implements IdMap.Tagged {
    * How runs come to each protocol state. It is no part of equality, and most objects have none.
    */
   private final Map<Typestate, Witness> witnesses;
+
+  /** Nearly every call in a transaction may throw, so this is asked for again and again. */
+  private @Nullable GuardedTypestates afterGuessedFailure;
+
+  /** The witnesses that were last joined into these, and so have nothing to add. */
+  private Map<Typestate, Witness> absorbed = Map.of();
 
   GuardedTypestates(Map<Typestate, Map<Flag, Boolean>> conditions) {
     this(conditions, Map.of());
@@ -136,13 +143,28 @@ public final class GuardedTypestates implements IdMap.Tagged {
   }
 
   /** Returns these protocol states, which the paths of {@code other} lead to as well. */
+  @SuppressWarnings("ReferenceEquality") // a comparison of the entries costs as much as the join
   public GuardedTypestates withWitnessesOf(GuardedTypestates other) {
-    if (other.witnesses.isEmpty() || witnesses.equals(other.witnesses)) {
+    if (other.witnesses.isEmpty()
+        || other.witnesses == absorbed
+        || witnesses.equals(other.witnesses)) {
       return this;
     }
     Map<Typestate, Witness> joined = new HashMap<>(witnesses);
     other.witnesses.forEach((status, witness) -> joined.merge(status, witness, Witness::or));
-    return joined.equals(witnesses) ? this : new GuardedTypestates(conditions, joined);
+    GuardedTypestates both =
+        joined.equals(witnesses) ? this : new GuardedTypestates(conditions, joined);
+    both.absorbed = other.witnesses;
+    return both;
+  }
+
+  /** Returns the same after an exception from a call that is not known to throw. */
+  public GuardedTypestates afterGuessedFailure() {
+    if (afterGuessedFailure == null) {
+      Step failure = new Step.Failure(false);
+      afterGuessedFailure = withWitnesses((status, witness) -> witness.then(failure));
+    }
+    return afterGuessedFailure;
   }
 
   private boolean hasWitnesses() {
@@ -252,10 +274,9 @@ public final class GuardedTypestates implements IdMap.Tagged {
     if (!isDivided(some)) {
       return Map.of();
     }
-    Map<Flag, Boolean> telling = new LinkedHashMap<>();
-    conditions.forEach(
-        (status, when) ->
-            when.forEach((flag, value) -> telling.put(flag, value == some.test(status))));
+    // Such a flag has a value in every state, so those of the first are all the candidates.
+    Map<Flag, Boolean> telling = new LinkedHashMap<>(conditions.values().iterator().next());
+    telling.replaceAll((flag, value) -> value == some.test(statuses[0]));
     telling.entrySet().removeIf(flag -> !tells(flag.getKey(), flag.getValue(), some));
     return telling;
   }

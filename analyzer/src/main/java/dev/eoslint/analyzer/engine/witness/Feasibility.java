@@ -40,18 +40,21 @@ final class Feasibility {
   }
 
   Sighting at(Origin now, Optional<Site> call) {
-    Proof start = reach(call).and(origin.leadsTo(now) ? Proof.COMPLETE : Proof.UNKNOWN_START);
+    Proof reach = reach(call);
+    Proof failures = failures();
+    boolean guarded = isGuarded();
+    Proof start = reach.and(origin.leadsTo(now) ? Proof.COMPLETE : Proof.UNKNOWN_START);
     Proof path =
-        !later.contains(new Step.Doubt()) && !isGuarded() && passesConditions() && passesLoops()
+        !later.contains(new Step.Doubt()) && !guarded && passesConditions() && passesLoops()
             ? Proof.COMPLETE
             : Proof.UNKNOWN_PATH;
-    Proof proof = start.and(path).and(failures());
+    Proof proof = start.and(path).and(failures);
     return new Sighting(
         proof,
-        start.and(failures()).and(isGuarded() ? Proof.UNKNOWN_PATH : Proof.COMPLETE),
+        start.and(failures).and(guarded ? Proof.UNKNOWN_PATH : Proof.COMPLETE),
         isStraight(),
         origin.startup() == now.startup() && origin.task() == now.task(),
-        isGuarded() && reach(call).isComplete());
+        guarded && reach.isComplete());
   }
 
   /** Returns how far it is proven that no call on the way throws first. */

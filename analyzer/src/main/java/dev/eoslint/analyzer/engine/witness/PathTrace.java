@@ -53,6 +53,10 @@ public final class PathTrace {
     return this == other || (before == other.before && last != null && last.equals(other.last));
   }
 
+  boolean endsWithBranch() {
+    return last instanceof Step.Branch;
+  }
+
   /** Returns the trail before a condition, if both took its two outcomes and nothing since. */
   Optional<PathTrace> mergedWith(PathTrace other) {
     return last instanceof Step.Branch one

@@ -41,7 +41,7 @@ public final class Witness {
 
   /** Returns the witness where two paths meet in the same state. */
   public Witness or(Witness other) {
-    if (trails.equals(other.trails)) {
+    if (trails.equals(other.trails) || outranks(other)) {
       return this;
     }
     List<PathTrace> all = new ArrayList<>(trails);
@@ -53,6 +53,23 @@ public final class Witness {
     all.sort(Comparator.comparingInt(PathTrace::weight));
     List<PathTrace> best = all.subList(0, Math.min(all.size(), MOST_TRAILS));
     return best.equals(trails) ? this : new Witness(List.copyOf(best));
+  }
+
+  /** Returns whether this is full of paths that none of {@code other} can displace or shorten. */
+  private boolean outranks(Witness other) {
+    if (trails.size() < MOST_TRAILS) {
+      return false;
+    }
+    int heaviest = 0;
+    for (PathTrace trail : trails) {
+      heaviest = Math.max(heaviest, trail.weight());
+    }
+    for (PathTrace trail : other.trails) {
+      if ((trail.weight() < heaviest || trail.endsWithBranch()) && !trails.contains(trail)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** A condition drops out once both of its outcomes have led to the same state. */

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.facts.Actions;
 import dev.eoslint.analyzer.model.Action;
+import dev.eoslint.analyzer.source.Deferred;
 import java.util.List;
 
 /** Finds the transactions that are open for certain. */
@@ -48,19 +49,21 @@ public final class OpenTransactions {
     if (begunOrUnseen) {
       return open.stream().anyMatch(each -> each.caught().isEmpty()) ? open : of(producer, state);
     }
-    return open.stream().filter(each -> isSwitchedOn(each, producer, state)).toList();
+    Deferred<Boolean> flagged =
+        new Deferred<>(
+            () -> state.protocol().telling(producer, InTransaction.class::isInstance).isPresent());
+    return open.stream().filter(each -> isSwitchedOn(each, flagged)).toList();
   }
 
   /**
    * After {@code if (transactional) producer.beginTransaction()}, unless that is off by default.
    * Once the code of a commit has run, only a flag can tell that the transaction is still open.
    */
-  private static boolean isSwitchedOn(InTransaction open, int producer, State state) {
+  private static boolean isSwitchedOn(InTransaction open, Deferred<Boolean> flagged) {
     return open.caught().isEmpty()
         && open.failed().isEmpty()
         && !open.scope().isOffByDefault()
-        && (open.scope().ends().isEmpty()
-            || state.protocol().telling(producer, InTransaction.class::isInstance).isPresent());
+        && (open.scope().ends().isEmpty() || flagged.get());
   }
 
   /** Returns whether some transaction may be open here. */
