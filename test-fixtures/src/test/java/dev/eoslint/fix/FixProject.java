@@ -139,10 +139,13 @@ record FixProject(Path root) {
     return read(file);
   }
 
-  /** Returns the rule of each finding, infos included. */
+  LintResult defaultResult() {
+    return SHIPPED.lint(new LintRequest(root, List.of(root), LintSettings.defaults()));
+  }
+
   /** Returns all findings of a run with the default settings. */
   List<Finding> defaultFindings() {
-    return SHIPPED.lint(new LintRequest(root, List.of(root), LintSettings.defaults())).findings();
+    return defaultResult().findings();
   }
 
   /** Returns the rules whose findings fail a build with the default settings. */
@@ -153,6 +156,7 @@ record FixProject(Path root) {
         .toList();
   }
 
+  /** Returns the rule of each finding, infos included. */
   List<String> rules() {
     return LINTER.lint(root).findings().stream().map(Finding::rule).toList();
   }
