@@ -34,7 +34,7 @@ public class Rentals {
       producer.send(new ProducerRecord<>("lockers-rented", locker, locker));
       producer.commitTransaction();
     } catch (ProducerFencedException | InvalidProducerEpochException | TimeoutException e) {
-      throw e;
+      System.exit(1);
     } catch (KafkaException e) {
       producer.abortTransaction();
       throw e;

@@ -95,8 +95,16 @@ final class ErrorHandlerCuresTest {
     assertThat(project.failing()).isEmpty();
   }
 
-  @Test
-  void pooledBeanKeepsItsClosedProducerButOneOfARequestDoesNot() throws IOException {
+  @ParameterizedTest
+@ValueSource(strings = {"throw e;", "producer.close(); throw new IllegalStateException(e);"})
+void rethrowingLeavesAnInfoSinceAnErrorHandlerMayStopTheService(String handler) throws IOException {
+ service("catch (ProducerFencedException e) { " + handler + " }");
+
+ assertThat(project.defaultFindings()).anyMatch(finding -> finding.rule().equals(REUSED));
+ assertThat(project.failing()).isEmpty();
+}
+
+@Test void pooledBeanKeepsItsClosedProducerButOneOfARequestDoesNot() throws IOException {
     service("catch (ProducerFencedException e) { producer.close(); }");
     project
         .replace(RELAY, "@PostMapping", "@jakarta.ws.rs.POST")

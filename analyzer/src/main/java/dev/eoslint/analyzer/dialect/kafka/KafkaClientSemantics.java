@@ -204,8 +204,7 @@ public final class KafkaClientSemantics implements LibrarySemantics {
     new UnclosedProducers(facts).executionEnds(state, exception.isEmpty(), frame.detachments());
     if (exception.isEmpty()) {
       held.executionEnds(state, frame.detachments());
-      nextRequests.returns(state, frame);
-    }
+      } nextRequests.executionEnds(state, exception.isEmpty(), frame);
   }
 
   @Override

@@ -39,7 +39,7 @@ public final class Exits {
 
   /**
    * Returns exits of code that nothing around catches exceptions of. Only exceptions that leave
-   * something unfinished are kept.
+   * something unfinished or unusable are kept.
    */
   public static Exits uncaught() {
     return new Exits(false);
@@ -75,7 +75,7 @@ public final class Exits {
 
   /** Says that {@code exception} can leave the code in {@code state}. */
   public void throwsFrom(Thrown exception, State state) {
-    if (keepsExceptions(state)) {
+    if (keepsExceptions(state) || (!exception.isVague() && state.protocol().hasUnusable())) {
       boolean tooMany =
           thrown.size() >= MOST_KINDS
               && !thrown.containsKey(exception)

@@ -158,7 +158,9 @@ public final class ProtocolStates {
     return statuses.has(TypestateTags.OF_CLIENT);
   }
 
-  boolean isUnfinished() {
+  public boolean hasUnusable() { return statuses.anyMatch(TypestateTags.OF_CLIENT, possible -> possible.isAny(Typestate::isUnusable)); }
+
+boolean isUnfinished() {
     return statuses.has(TypestateTags.UNFINISHED);
   }
 

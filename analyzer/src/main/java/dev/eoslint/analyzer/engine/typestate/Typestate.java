@@ -20,9 +20,10 @@ public interface Typestate {
   }
 
   /** Returns whether every call on the object fails, so that a failure needs no new fault. */
-  default boolean isBroken() {
-    return false;
-  }
+  default boolean isBroken() { return false; }
+
+/** Returns whether a handler has caught an error after which the client never works again. */
+default boolean isUnusable() { return false; }
 
   /**
    * Returns whether the code in {@code frame} is watched (interpreted in full, and never pruned)

@@ -59,18 +59,17 @@ public final class NextRequests {
   }
 
   /**
-   * Records the next call's begin for each producer that a fatal error has left unusable. The
-   * handler has returned normally, so its framework has no reason to stop.
+   * Records the next call's begin for each producer that a fatal error has left unusable. If the handler has returned normally, its framework has no reason to stop. An exception proves less, since an error handler may shut the application down.
    */
-  public void returns(State state, Frame frame) {
+  public void executionEnds(State state, boolean normally, Frame frame) {
     forgetOtherExecutions();
     if (frame.detachments() == 0) {
       firstBegins.forEach(
-          (producer, begin) -> repeat(begin, Sightings.atEnd(producer, state, frame)));
+          (producer, begin) -> repeat(begin, normally, Sightings.atEnd(producer, state, frame)));
     }
   }
 
-  private void repeat(Begin begin, Sightings end) {
+  private void repeat(Begin begin, boolean returned, Sightings end) {
     for (Typestate status : end.state().statuses(end.producer())) {
       Optional<ProducerState.Caught> caught = fatalErrorOf(status);
       if (caught.isPresent() && isUsedAgain(begin, end)) {
@@ -82,7 +81,7 @@ public final class NextRequests {
                 ProducerCall.Kind.BEGIN,
                 Map.of(
                     ProtocolRecord.stateOf(status),
-                    tellsNobody(caught.get(), frame, end)
+                    returned && tellsNobody(caught.get(), frame, end)
                         ? seen
                         : seen.limitedTo(Proof.UNKNOWN_PATH)),
                 facts.client(end.producer()),

@@ -36,8 +36,9 @@ public record FatalError(
     return true;
   }
 
-  @Override
-  public boolean isBroken() {
+  @Override public boolean isUnusable() { return caught.isPresent(); }
+
+@Override public boolean isBroken() {
     return true;
   }
 
