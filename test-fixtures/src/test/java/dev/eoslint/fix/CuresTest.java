@@ -3,6 +3,7 @@ package dev.eoslint.fix;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.lint.SettingsException;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.Severity;
 import java.io.IOException;
@@ -37,7 +38,8 @@ final class CuresTest {
 
   @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
   @MethodSource("cures")
-  void onlyARealCureRemovesTheFinding(Cure cure, @TempDir Path folder) throws IOException {
+  void onlyARealCureRemovesTheFinding(Cure cure, @TempDir Path folder)
+      throws IOException, SettingsException {
     FixProject project = cure.copyFixtureInto(folder);
     List<Finding> before = failingIn(project);
     assertThat(before)
@@ -65,8 +67,8 @@ final class CuresTest {
     }
   }
 
-  private static List<Finding> failingIn(FixProject project) {
-    LintResult result = project.defaultResult();
+  private static List<Finding> failingIn(FixProject project) throws SettingsException {
+    LintResult result = project.result();
     assertThat(result.failures()).as("files that do not parse").isEmpty();
     return result.findings().stream().filter(it -> it.severity() != Severity.INFO).toList();
   }

@@ -8,6 +8,8 @@ import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.Linter;
+import dev.eoslint.analyzer.lint.SettingsException;
+import dev.eoslint.analyzer.lint.SettingsFile;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.analyzer.source.Progress;
@@ -139,13 +141,18 @@ record FixProject(Path root) {
     return read(file);
   }
 
-  LintResult defaultResult() {
-    return SHIPPED.lint(new LintRequest(root, List.of(root), LintSettings.defaults()));
+  /** Lints with the project's settings file, or with the defaults if it has none. */
+  LintResult result() throws SettingsException {
+    return resultWith(SettingsFile.readIn(root, SHIPPED.catalogue()));
+  }
+
+  private LintResult resultWith(LintSettings settings) {
+    return SHIPPED.lint(new LintRequest(root, List.of(root), settings));
   }
 
   /** Returns all findings of a run with the default settings. */
   List<Finding> defaultFindings() {
-    return defaultResult().findings();
+    return resultWith(LintSettings.defaults()).findings();
   }
 
   /** Returns the rules whose findings fail a build with the default settings. */
