@@ -411,7 +411,11 @@ public final class SpringBeans {
 
   /** Returns the beans that can be injected as {@code dependency}. */
   public List<Bean> candidates(BeanType dependency) {
-    List<Bean> all = ofType(SpringTypes.declaredAs(dependency.name()));
+    return candidates(dependency, ofType(SpringTypes.declaredAs(dependency.name())));
+  }
+
+  /** Returns the beans among {@code all} whose type arguments fit those of the dependency. */
+  public List<Bean> candidates(BeanType dependency, List<Bean> all) {
     List<Bean> exact =
         all.stream().filter(bean -> dependency.acceptsArgumentsOf(bean.genericType())).toList();
     return withoutBackedOff(

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.config.spring.SpringProperty;
 import dev.eoslint.analyzer.dialect.inject.AnnotationValue;
 import dev.eoslint.analyzer.dialect.inject.Execution;
 import dev.eoslint.analyzer.dialect.spring.bean.BeanFactory;
+import dev.eoslint.analyzer.dialect.spring.bean.BeanType;
 import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotation;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
@@ -137,11 +138,13 @@ record ErrorHandlers(SpringBeans beans, BeanFactory beanFactory, CommitSettings 
 
   private Optional<AbstractValue> afterRollback(ListenerContainer container, Execution at) {
     return at.attribute(container.factory(), ErrorHandlerSemantics.AFTER_ROLLBACK)
-        .or(
-            () ->
-                container.configuredByBoot()
-                    ? create(beans.endingWith("AfterRollbackProcessor"), at)
-                    : Optional.empty());
+        .or(() -> container.configuredByBoot() ? processorBean(at) : Optional.empty());
+  }
+
+  /** Boot ignores a bean with other type arguments, such as {@code <String, String>}. */
+  private Optional<AbstractValue> processorBean(Execution at) {
+    BeanType wanted = BeanType.ofObjects(SpringTypes.KAFKA + "listener.AfterRollbackProcessor");
+    return create(beans.candidates(wanted, beans.endingWith("AfterRollbackProcessor")), at);
   }
 
   private Optional<AbstractValue> bean(Execution at) {
