@@ -42,7 +42,10 @@ public record HeldRecords(FactCollector facts) {
 
   /** Notes that what {@code producer} holds was waited for. */
   public static void waitedFor(int producer, State state) {
-    state.setAttribute(producer, HOLDS, AbstractValue.opaque());
+    // A flush before the first send says nothing about the records of a later loop.
+    if (state.attribute(producer, HOLDS).isPresent()) {
+      state.setAttribute(producer, HOLDS, AbstractValue.opaque());
+    }
   }
 
   /** Notes that some call may take its time, or may keep the producers that it is given. */
@@ -59,9 +62,7 @@ public record HeldRecords(FactCollector facts) {
             || (invocation.method().equals("get")
                 && invocation.type().filter(HeldRecords::isFuture).isPresent());
     if (waits) {
-      state.objectsWithStatus().stream()
-          .filter(id -> state.attribute(id, HOLDS).isPresent())
-          .forEach(id -> waitedFor(id, state));
+      state.objectsWithStatus().forEach(id -> waitedFor(id, state));
     }
   }
 
