@@ -91,8 +91,7 @@ final class KafkaManagers {
     if (primary.isPresent()) {
       return kindOf(primary.get());
     }
-    Set<Manager> kinds =
-        declared.stream().map(KafkaManagers::kindOf).collect(Collectors.toCollection(HashSet::new));
+    Set<Manager> kinds = kindsOf(declared);
     if (bootHasManager()) {
       kinds.add(Manager.KAFKA);
     }
@@ -109,11 +108,14 @@ final class KafkaManagers {
   }
 
   /** The lookup is by type, so the name "transactionManager" does not break the tie. */
-  private static boolean areAllCandidates(List<SpringBeans.Bean> declared) {
-    return declared.stream()
-            .map(KafkaManagers::kindOf)
-            .collect(Collectors.toSet())
-            .equals(Set.of(Manager.KAFKA, Manager.DATABASE))
+  private boolean areAllCandidates(List<SpringBeans.Bean> declared) {
+    Set<Manager> kinds = kindsOf(declared);
+    // Boot's Kafka manager does not back off for a database manager.
+    if (module.configurations().springEnvironment().views().stream()
+        .allMatch(BootSettings::hasManager)) {
+      kinds.add(Manager.KAFKA);
+    }
+    return kinds.equals(Set.of(Manager.KAFKA, Manager.DATABASE))
         && declared.stream().map(bean -> bean.method().owner()).distinct().count() == 1
         && declared.stream()
             .map(SpringBeans.Bean::method)
@@ -123,6 +125,12 @@ final class KafkaManagers {
                         && method.owner().declaration().annotation("Configuration").isPresent()
                         && method.declaration().annotations().stream()
                             .allMatch(KafkaManagers::keepsCandidate));
+  }
+
+  private static Set<Manager> kindsOf(List<SpringBeans.Bean> declared) {
+    return declared.stream()
+        .map(KafkaManagers::kindOf)
+        .collect(Collectors.toCollection(HashSet::new));
   }
 
   private static boolean keepsCandidate(Annotation annotation) {
