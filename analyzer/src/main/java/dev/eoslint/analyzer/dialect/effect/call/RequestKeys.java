@@ -63,6 +63,11 @@ public record RequestKeys(Draft draft) {
         .toList();
   }
 
+  /** Returns the arguments of a remote operation that have a key among their fields. */
+  public static Stream<AbstractValue> keyedAmong(List<AbstractValue> arguments, Invocation call) {
+    return arguments.stream().filter(argument -> inBody(argument, call).isPresent());
+  }
+
   /** Returns the key among the fields of what {@code call} is given. */
   public static Optional<BodyKey> inBody(AbstractValue body, Invocation call) {
     Declarations declarations = Declarations.at(call);

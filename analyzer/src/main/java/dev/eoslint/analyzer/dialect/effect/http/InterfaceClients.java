@@ -73,9 +73,7 @@ public record InterfaceClients(
   /** Reports a remote operation, which is judged by its name and the key in its request. */
   void reportOperation(String call, OperationName name, Invocation invocation) {
     Draft draft = Draft.empty();
-    invocation.arguments().stream()
-        .filter(argument -> RequestKeys.inBody(argument, invocation).isPresent())
-        .forEach(draft::body);
+    RequestKeys.keyedAmong(invocation.arguments(), invocation).forEach(draft::body);
     reporter.happens(
         EffectKind.REMOTE_CALL,
         call,

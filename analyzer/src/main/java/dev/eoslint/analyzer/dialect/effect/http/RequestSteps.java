@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.dialect.effect.call.CallObjects;
 import dev.eoslint.analyzer.dialect.effect.call.CallOutcome;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
 import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
+import dev.eoslint.analyzer.dialect.effect.call.RequestKeys;
 import dev.eoslint.analyzer.dialect.effect.call.OperationName;
 import dev.eoslint.analyzer.dialect.effect.call.RequestKeys;
 import dev.eoslint.analyzer.dialect.effect.catalogue.RowStep;
@@ -279,6 +280,7 @@ public record RequestSteps(
 
   /** Calls an operation of a service; what it is given tells its name, or else the method does. */
   private void call(RowStep step) {
+    RequestKeys.keyedAmong(objects.arguments(step), invocation).forEach(draft::body);
     if (draft.isPartlyUnseen()) {
       outcome.report(
           EffectKind.REMOTE_CALL,
