@@ -52,7 +52,7 @@ final class SettingsEntry {
 
   private static String entry(String type, String method, Effect effect) {
     String keys =
-        effect.kind() == EffectKind.HTTP
+        effect.kind() == EffectKind.HTTP || effect.kind() == EffectKind.REMOTE_CALL
             ? " (for a header or field of another name, use 'keys: [NAME]' in place of 'repeats')"
             : "";
     return "If a repeat is safe, declare that in .eoslint.yml%s: effects: [{type: %s, kind: %s, repeats: [%s]}]"

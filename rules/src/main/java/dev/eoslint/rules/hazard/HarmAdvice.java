@@ -45,6 +45,11 @@ final class HarmAdvice {
                   .map(
                       any ->
                           "Commit only after the records have been processed, not in cleanup code.");
+          case EARLY_COMMIT ->
+              flow.filter(it -> it.origin().kind() == Flow.Kind.TOPOLOGY)
+                  .map(
+                      any ->
+                          "Finish the work before the processor returns, or keep what is pending in a state store.");
           case BUFFERED -> flow.flatMap(this::ofBuffer);
           case SEND_SKIPPED -> topologyAt(harm.site()).map(HarmAdvice::ofSkippedOutput);
           case MARKED_EARLY -> ofMark(harm);

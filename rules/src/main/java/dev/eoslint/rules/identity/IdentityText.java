@@ -15,6 +15,8 @@ final class IdentityText {
   /** A longer name of a variable would crowd the message. */
   private static final int LONGEST_NAME = 32;
 
+  private static final String COMPOSE_FILE = "(?:docker-)?compose\\b.*\\.ya?ml";
+
   private IdentityText() {}
 
   /** Returns the subject of a message: {@code "Transactional id 'orders'"}. */
@@ -117,6 +119,10 @@ final class IdentityText {
       // A container always has HOSTNAME.
       return advice
           + ": %s${HOSTNAME}%s (in an ENV, write \\${HOSTNAME}, or the build expands it)."
+              .formatted(head, tail);
+    } else if (identity.prefix() && fileName(identity.site()).matches(COMPOSE_FILE)) {
+      return advice
+          + ": %s$${HOSTNAME}%s (with a single $, Compose puts in one value for all)."
               .formatted(head, tail);
     } else if (identity.prefix() ? inFile : producer.framework().resolvesPlaceholders()) {
       return advice + ": " + withPlaceholder;
