@@ -1,0 +1,62 @@
+- name: uses one factory for both
+  fixture: manager-of-another-factory
+  advice: from the same producer factory
+  edits:
+    - {file: Setup.java, old: 'KafkaTemplate<>(lending())', new: 'KafkaTemplate<>(billing())'}
+
+- name: declares a primary database manager
+  fixture: jta-annotation
+  advice: mark it @Primary
+  edits:
+    - file: src/main/java/example/library/Managers.java
+      new: |
+        package example.library;
+
+        import javax.sql.DataSource;
+        import org.springframework.context.annotation.Bean;
+        import org.springframework.context.annotation.Configuration;
+        import org.springframework.context.annotation.Primary;
+        import org.springframework.jdbc.support.JdbcTransactionManager;
+
+        @Configuration
+        class Managers {
+          @Bean
+          @Primary
+          JdbcTransactionManager database(DataSource source) {
+            return new JdbcTransactionManager(source);
+          }
+        }
+
+- name: declares a manager that is not primary
+  fixture: jta-annotation
+  advice: mark it @Primary
+  stays: true
+  edits:
+    - file: src/main/java/example/library/Managers.java
+      new: |
+        package example.library;
+
+        import javax.sql.DataSource;
+        import org.springframework.context.annotation.Bean;
+        import org.springframework.context.annotation.Configuration;
+        import org.springframework.jdbc.support.JdbcTransactionManager;
+
+        @Configuration
+        class Managers {
+          @Bean
+          JdbcTransactionManager database(DataSource source) {
+            return new JdbcTransactionManager(source);
+          }
+        }
+
+- name: names the manager of Boot
+  fixture: jpa-and-kafka
+  advice: Name the database manager
+  edits:
+    - {file: Returns.java, old: '@Transactional', new: '@Transactional("transactionManager")'}
+
+- name: names a declared manager
+  fixture: two-declared-managers
+  advice: Name the database manager
+  edits:
+    - {file: Returns.java, old: '@Transactional', new: '@Transactional("transactionManager")'}
