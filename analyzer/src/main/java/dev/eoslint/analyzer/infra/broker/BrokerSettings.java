@@ -1,5 +1,8 @@
 package dev.eoslint.analyzer.infra.broker;
 
+import dev.eoslint.analyzer.config.ClientFileRole;
+import dev.eoslint.analyzer.config.ClientFileRoles;
+import dev.eoslint.analyzer.config.ConfigDocument;
 import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.ConfigFile;
 import dev.eoslint.analyzer.config.placeholder.Placeholders;
@@ -30,10 +33,20 @@ public final class BrokerSettings {
     files.forEach(
         (file, content) -> {
           if (file.matters()) {
-            content.entries().flatMap(entry -> setting(entry).stream()).forEach(settings::add);
+            content.documents().stream()
+                .filter(BrokerSettings::mayReachBrokers)
+                .flatMap(document -> document.entries().stream())
+                .filter(entry -> !ClientFileRoles.isOfFramework(entry.key()))
+                .flatMap(entry -> setting(entry).stream())
+                .forEach(settings::add);
           }
         });
     return settings;
+  }
+
+  /** A broker's key in the file of a client has no effect. */
+  private static boolean mayReachBrokers(ConfigDocument document) {
+    return ClientFileRoles.rolesByKeys(document).stream().allMatch(ClientFileRole.BROKER::equals);
   }
 
   /** A list of variables holds entries such as {@code KAFKA_NODE_ID=1}. */
