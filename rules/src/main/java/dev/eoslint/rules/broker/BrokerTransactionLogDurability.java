@@ -162,8 +162,17 @@ public final class BrokerTransactionLogDurability implements Rule {
                     .problem(
                         "%s, although %s.".formatted(replicas.phrase(), facts.size().evidence()))
                     .withWhy(why)
-                    .withFix(replicas.raiseReplicasTo(facts.advised())))
+                    .withFix(replicas.raiseReplicasTo(facts.advised()) + thenInSync(facts)))
             .withSeverity(severity(replicas)));
+  }
+
+  /** The minimum comes last: brokers before 3.7 reject writes while it exceeds the replicas. */
+  private static String thenInSync(Facts facts) {
+    return facts.inSync().stream()
+        .filter(stated -> stated.number() < IN_SYNC && facts.advised() > IN_SYNC)
+        .findFirst()
+        .map(stated -> " After that, %s.".formatted(stated.changeTo(IN_SYNC).clause()))
+        .orElse("");
   }
 
   /** Two replicas survive the loss of one broker. */

@@ -58,7 +58,7 @@ public final class ExactlyOnceSinkWithoutCheckpoints implements Rule {
                   "Exactly-once sink needs checkpoints, but nothing in the project enables them.")
               .withWhy(NO_COMMIT)
               .withFix(
-                  "Call enableCheckpointing() on the environment, unless the cluster sets execution.checkpointing.interval.")
+                  "Call enableCheckpointing() on the environment, or set execution.checkpointing.interval for the job or the cluster.")
               .withConfidence(Confidence.MEDIUM)
               .withRelated(job.site(), "the job"));
     }

@@ -87,7 +87,7 @@ record Domain(KeyDefinition definition, List<KeyDefinition> possible, String ver
     } else if (definition.type() == ValueType.BOOLEAN) {
       return "true or false";
     } else if (definition.allowedValues() instanceof AllowedValues.InRange range) {
-      return "an integer"
+      return (isInt() ? "a 32-bit integer" : "an integer")
           + range.min().map(min -> " of at least " + min.toPlainString()).orElse("");
     }
     return "a 32-bit integer";

@@ -17,6 +17,7 @@ import dev.eoslint.rules.setting.StreamsClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -37,6 +38,10 @@ import java.util.stream.Stream;
     tags = {"producer", "consumer", "configuration"})
 @Needs
 public final class InvalidGuaranteeValue implements Rule {
+
+  /** The other values of these keys are valid too, but weaken the guarantee. */
+  private static final Map<String, String> SAFE_VALUES =
+      Map.of(Keys.ACKS, "all", Keys.ISOLATION_LEVEL, "read_committed");
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
@@ -102,8 +107,12 @@ public final class InvalidGuaranteeValue implements Rule {
 
   private static String fix(Stated stated, Domain domain) {
     String respelled = stated.text().toLowerCase(Locale.ROOT).replace('-', '_');
-    return domain.permits(respelled)
-        ? SettingFix.change(stated.setting(), respelled).text()
-        : "Set %s to %s.".formatted(stated.setting().spelling(), domain.accepted());
+    return Stream.of(
+            ExactlyOnce.isRemoved(respelled) ? "exactly_once_v2" : respelled,
+            SAFE_VALUES.getOrDefault(stated.setting().key(), respelled))
+        .filter(domain::permits)
+        .findFirst()
+        .map(value -> SettingFix.change(stated.setting(), value).text())
+        .orElseGet(() -> "Set %s to %s.".formatted(stated.setting().spelling(), domain.accepted()));
   }
 }

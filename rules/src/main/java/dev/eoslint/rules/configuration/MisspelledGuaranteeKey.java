@@ -76,7 +76,13 @@ public final class MisspelledGuaranteeKey implements Rule {
                 setting.site(),
                 "'%s' is not a %s configuration key.".formatted(setting.key(), client.noun()))
             .withWhy("Kafka ignores unknown keys, so %s.".formatted(consequence(client, meant)))
-            .withFix("Rename the key to %s.".formatted(respelled(setting, meant)))
+            .withFix(
+                "Rename the key to %s%s."
+                    .formatted(
+                        respelled(setting, meant),
+                        breaksSends(client.client(), meant)
+                            ? " and send only inside transactions, or remove it"
+                            : ""))
             .withRelated(client.creation(), client.label());
     return intent(client, setting, meant).map(problem::withIntent).orElse(problem);
   }
@@ -90,7 +96,7 @@ public final class MisspelledGuaranteeKey implements Rule {
     FixIntent rename = FixIntent.rename(client.client(), setting, meant);
     Optional<Stated> stated = Stated.of(setting);
     if (stated.isEmpty()) {
-      return meant.equals(Keys.TRANSACTIONAL_ID) && !beginsTransactions(client.client())
+      return breaksSends(client.client(), meant)
           ? Optional.empty()
           : Optional.of(rename.withRisk("The value takes effect, and the sources do not show it."));
     }
@@ -101,9 +107,10 @@ public final class MisspelledGuaranteeKey implements Rule {
   }
 
   /** A producer with a transactional id refuses every send outside of a transaction. */
-  private static boolean beginsTransactions(Client client) {
-    return client instanceof Producer producer
-        && producer.transactionCalls().contains(ProducerCall.Kind.INITIALISE);
+  private static boolean breaksSends(Client client, String meant) {
+    return meant.equals(Keys.TRANSACTIONAL_ID)
+        && !(client instanceof Producer producer
+            && producer.transactionCalls().contains(ProducerCall.Kind.INITIALISE));
   }
 
   /** Keeps the prefix that a framework or Kafka Streams needs. */

@@ -140,7 +140,7 @@ public final class IgnoredGuaranteeSetting implements Rule {
                       .remedy()
                       .orElseGet(
                           () ->
-                              "Remove it, or %s and send only inside transactions."
+                              "Remove it, or %s and send only inside transactions. Consumers then need isolation.level=read_committed."
                                   .formatted(
                                       SettingFix.set(client, config, key, "<service>-<instance>-")
                                           .clause()))));

@@ -31,6 +31,10 @@ public record SettingFix(String file, Syntax syntax, String name, String value, 
     PROPERTIES,
     /** An entry of a YAML mapping. */
     YAML,
+    /** A member of a JSON object. */
+    JSON,
+    /** An option of a table in an SQL script. */
+    SQL,
     /** A new entry of a map in Java code. */
     JAVA,
     /** Only the value is replaced: an argument, a constant, an annotation or a variable. */
@@ -41,6 +45,10 @@ public record SettingFix(String file, Syntax syntax, String name, String value, 
       String name = file.toLowerCase(Locale.ROOT);
       if (Site.startOf(file).isInCode()) {
         return JAVA;
+      } else if (name.endsWith(".json")) {
+        return JSON;
+      } else if (name.endsWith(".sql")) {
+        return SQL;
       }
       return name.endsWith(".yml") || name.endsWith(".yaml") ? YAML : PROPERTIES;
     }
@@ -82,7 +90,7 @@ public record SettingFix(String file, Syntax syntax, String name, String value, 
   }
 
   private boolean isLine() {
-    return syntax == Syntax.YAML || syntax == Syntax.PROPERTIES;
+    return syntax != Syntax.JAVA && syntax != Syntax.VALUE;
   }
 
   private String fileName() {
@@ -93,6 +101,8 @@ public record SettingFix(String file, Syntax syntax, String name, String value, 
     return switch (syntax) {
       case PROPERTIES -> name + "=" + value;
       case YAML -> name + ": " + value;
+      case JSON -> "\"%s\": \"%s\"".formatted(name, value);
+      case SQL -> "'%s' = '%s'".formatted(name, value);
       case JAVA -> "%s to \"%s\" in %s".formatted(name, value, fileName());
       case VALUE -> name + " to " + value;
     };

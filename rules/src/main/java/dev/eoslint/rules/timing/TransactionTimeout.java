@@ -40,8 +40,15 @@ record TransactionTimeout(
   }
 
   private static final long DEFAULT_LIMIT = 900_000;
-  private static final long LONG = 300_000;
+  static final long LONG = 300_000;
   static final long DEFAULT = 60_000;
+
+  /** Returns whether it would still block readers for too long if the brokers granted it. */
+  boolean isTooLongAnyway() {
+    return stated.number().orElse(0) > LONG
+        && !producer.isOfStreams()
+        && !producer.client().framework().needsLongTransactions();
+  }
 
   /** Returns the timeouts of one kind. */
   static List<TransactionTimeout> of(Kind kind, KafkaApplication application) {

@@ -119,6 +119,10 @@ public final class TransactionTimeoutOutOfRange implements Rule {
 
   private static String fix(TransactionTimeout timeout) {
     Setting setting = timeout.stated().setting();
+    if (timeout.isTooLongAnyway()) {
+      return SettingFix.change(setting, Math.min(timeout.limit(), TransactionTimeout.LONG))
+          .text(" or less, and keep every transaction well within that time.");
+    }
     return timeout.kind() == TransactionTimeout.Kind.NOT_POSITIVE
         ? "Remove %s to use the default.".formatted(setting.spelling())
         : SettingFix.change(setting, timeout.limit())

@@ -213,7 +213,7 @@ final class ConnectorHazards {
                     "%s is forbidden by the worker's override policy, None."
                         .formatted(override.spelling()),
                     "The worker rejects the connector.",
-                    "Set the key on the worker without 'override.', or allow it in connector.client.config.override.policy."));
+                    "Move the key to the worker without 'override.', or allow it in connector.client.config.override.policy."));
   }
 
   /**

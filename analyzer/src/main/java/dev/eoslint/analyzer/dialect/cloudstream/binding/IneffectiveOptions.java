@@ -88,7 +88,7 @@ public final class IneffectiveOptions {
                       enabled,
                       "the binding reads in batches",
                       "The binder sends a failed batch to the dead-letter topic only since 4.0.2.",
-                      "Upgrade the binder, or give the container an error handler with a DeadLetterPublishingRecoverer."));
+                      "Upgrade the binder, or remove enable-dlq and give the container an error handler with a DeadLetterPublishingRecoverer."));
     }
     if (view.transactionIdPrefix().isPresent() && binders.isBefore(4, 2, 1)) {
       view.application().under(view.commonKey("consumer.retryable-exceptions")).stream()
@@ -198,7 +198,8 @@ public final class IneffectiveOptions {
                     prefix,
                     "the bindings are not transactional",
                     "The Kafka binder builds its own producers and does not read Spring Boot's prefix.",
-                    "Set %s instead.".formatted(view.inBinder(BindingView.PREFIX))));
+                    "Set %s instead. Consumers then need isolation.level=read_committed."
+                        .formatted(view.inBinder(BindingView.PREFIX))));
   }
 
   /** Returns a property of Spring Boot's own clients, if the application does not use those. */
