@@ -1,0 +1,25 @@
+import java.time.Duration;
+import java.util.*;
+import org.apache.kafka.clients.consumer.*;
+import org.apache.kafka.clients.producer.*;
+
+class Locks {
+  public static void main(String[] args) throws Exception {
+    Properties in = new Properties(); // expect: auto-commit-in-transactional-loop
+    in.put("group.id", "locks");
+    in.put("isolation.level", "read_committed");
+    Properties out = new Properties();
+    out.put("transactional.id", "locks-" + System.getenv("HOSTNAME"));
+    try (var consumer = new KafkaConsumer<String, String>(in);
+        var producer = new KafkaProducer<String, String>(out)) { // expect: failure-skipped-then-committed (info)
+      producer.initTransactions();
+      consumer.subscribe(List.of("boats"));
+      while (true) {
+        ConsumerRecords<String, String> boats = consumer.poll(Duration.ofSeconds(1));
+        producer.beginTransaction(); // expect: offsets-not-in-transaction (error)
+        boats.forEach(boat -> producer.send(new ProducerRecord<>("fees", boat.value())));
+        producer.commitTransaction();
+      }
+    }
+  }
+}

@@ -1,0 +1,5 @@
+spring:
+  kafka:
+    producer:
+      # eoslint:ignore # expect: unknown-rule-in-suppression
+      transaction-id-prefix: locks- # expect: hardcoded-transactional-id
