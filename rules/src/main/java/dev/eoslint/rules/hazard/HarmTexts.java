@@ -121,9 +121,9 @@ final class HarmTexts {
       case NOT_REWOUND ->
           at(
                   harm,
-                  "The consumer goes on after this abort without seeking back to all aborted records.",
+                  "The transaction is given up here, but the consumer goes on without seeking back to all aborted records.",
                   "Its position is already past them, so the next commit skips them and they are lost.",
-                  "After every abort, seek each assigned partition to its committed offset and leave the loop over the records, or rethrow and stop.",
+                  "After every abort, seek each assigned partition to its committed offset and leave the loop over the records, or rethrow and stop. After closing the producer, always stop.",
                   "the poll")
               .withSeverity(Severity.WARNING);
       case HAND_OFF, OUT_OF_ORDER ->

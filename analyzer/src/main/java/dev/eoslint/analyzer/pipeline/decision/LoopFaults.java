@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.model.AheadOffsets;
 import dev.eoslint.analyzer.model.CallStep;
+import dev.eoslint.analyzer.model.Explanation;
 import dev.eoslint.analyzer.model.PollingFault;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.pipeline.program.FlowCode;
@@ -20,12 +21,25 @@ import java.util.Optional;
  * which take the place of the general finding on a loss.
  */
 record LoopFaults(FlowCode code, PollLoop loop, Search search) {
+  /** A seek is no cure here: the closed producer cannot send the records again. */
+  private static final Explanation CLOSED =
+      Explanation.ofFix("After closing the producer, rethrow and stop without committing offsets.")
+          .withMessage(
+              "The producer is closed with its transaction uncommitted, but the consumer goes on.");
 
   /** Returns the {@link PollingFault} or {@link AheadOffsets} that a violation is. */
   Optional<Record> of(Violation violation) {
     if (violation.cause() == Cause.NOT_REWOUND
         && !code.has(event -> event.calls("seek", "seekToEnd"))) {
-      return fault(PollingFault.Kind.POLLS_ON_AFTER_ABORT, violation, loop.poll().frame().path());
+      boolean closes =
+          code.has(event -> event.calls("close") && event.site().equals(violation.site()));
+      return Optional.of(
+          new PollingFault(
+              PollingFault.Kind.POLLS_ON_AFTER_ABORT,
+              violation.site(),
+              violation.other(),
+              loop.poll().frame().path(),
+              closes ? CLOSED : Explanation.NONE));
     } else if (code.isTransactional()) {
       return commitOutsideLoop(violation).or(() -> earlyExit(violation));
     }
