@@ -204,7 +204,7 @@ public final class SendProblems {
           new HazardText(
                   Explanation.SEND + " begins a Kafka transaction that is never committed.",
                   "It waits for the commit of a database transaction that has already completed.",
-                  "Send in a transaction of its own, or use an outbox table if the record must"
+                  "Send in a transaction of its own, or write to an outbox table before the commit if the record must"
                       + " survive a crash.")
               .at(send, send.topic())
               .withRelated(send.boundary(), "runs after the transaction");

@@ -52,7 +52,7 @@ public final class BareConsumerGroupMetadata implements Rule {
         .withFix(
             offsets.polled().isPresent()
                 ? "Pass consumer.groupMetadata() to sendOffsetsToTransaction()."
-                : "Pass the groupMetadata() of the framework's consumer. A listener can take the Consumer as a parameter; a Connect task cannot, so make its output idempotent.")
+                : "Pass the groupMetadata() of the consumer that polled the records. A listener can take the Consumer as a parameter; a Connect task cannot, so make its output idempotent.")
         .withRelated(offsets.site(), "sends the offsets");
   }
 }

@@ -61,7 +61,7 @@ public final class ShareConsumerInTransaction implements Rule {
                     + " commit, or acknowledged despite an abort."
                 : "A share group has no committed offsets, so the call fails or has no effect.")
         .withFix(
-            "Read in a consumer group, and commit its offsets in the transaction: with"
+            "Read in a consumer group with isolation.level=read_committed, and commit its offsets in the transaction: with"
                 + " sendOffsetsToTransaction(), or a listener container that has a Kafka transaction manager.")
         .withRelated(use.begin(), "the transaction")
         .withRelated(use.site(), records ? "sends" : "sends offsets");

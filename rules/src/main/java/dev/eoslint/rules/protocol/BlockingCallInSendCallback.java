@@ -37,6 +37,11 @@ public final class BlockingCallInSendCallback implements Rule {
   }
 
   private static Problem problem(CallbackCall call) {
+    // A producer that has sent cannot be initialized again, on any thread.
+    String action =
+        call.method().equals("initTransactions")
+            ? "close the producer and stop"
+            : "call %s()".formatted(call.method());
     return Problem.at(
             call.site(),
             "%s() is called in a send callback of the same producer.".formatted(call.method()))
@@ -44,8 +49,8 @@ public final class BlockingCallInSendCallback implements Rule {
             "Callbacks run on the producer's I/O thread, which this call waits for, so it"
                 + " hangs or fails.")
         .withFix(
-            "Only record the result in the callback, and call %s() from the sending thread."
-                .formatted(call.method()))
+            "Only record the result in the callback, and %s from the sending thread."
+                .formatted(action))
         .withRelated(call.send(), "the send")
         .withPath(call.path())
         // Whenever the call runs, it runs on the I/O thread.

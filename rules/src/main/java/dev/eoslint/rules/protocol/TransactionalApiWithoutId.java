@@ -151,18 +151,30 @@ public final class TransactionalApiWithoutId implements Rule {
         .withWhy("The call throws IllegalStateException.")
         .withSeverity(reached.isComplete() ? Severity.ERROR : Severity.WARNING)
         .withProof(onlySendsInTransactions(producer, application) ? Proof.COMPLETE : reached)
-        .withFix(
-            SettingFix.set(
-                    producer,
-                    producer.configs().get(0),
-                    Keys.TRANSACTIONAL_ID,
-                    "<service>-<instance>")
-                .text(", unique to each instance and stable across restarts."))
+        .withFix(fix(producer))
         .withRelated(
             producer.configs().get(0).siteOfMissing(producer.creation()),
             "the producer's configuration")
         .withRelated(producer.creation(), "the producer")
         .withPath(call.path());
+  }
+
+  /** A plain properties file expands no variables, so all instances would share an id in it. */
+  private static String fix(Producer producer) {
+    SettingFix setting =
+        SettingFix.set(
+            producer, producer.configs().get(0), Keys.TRANSACTIONAL_ID, "<service>-<instance>");
+    String unique = ", unique to each instance and stable across restarts.";
+    String id =
+        setting.syntax() == SettingFix.Syntax.PROPERTIES
+                && setting.name().equals(Keys.TRANSACTIONAL_ID)
+            ? "After loading the settings, set %s to \"%s\" in code%s"
+                .formatted(setting.name(), setting.value(), unique)
+            : setting.text(unique);
+    return producer.framework().managesClients()
+            || producer.transactionCalls().contains(ProducerCall.Kind.INITIALISE)
+        ? id
+        : id + " Call initTransactions() once after creating the producer.";
   }
 
   private static Problem ofFactory(DeliveryHazard.FactoryWithoutPrefix use) {

@@ -229,6 +229,6 @@ final class ClientSemantics implements ThirdPartySemantics {
                             Explanation.SEND
                                 + " uses a producer with a transactional.id, but no transaction is begun.",
                             "Micronaut begins transactions only if @KafkaClient has a transactionalId, so the send throws.",
-                            "Move the id to the transactionalId of @KafkaClient, or remove it."))));
+                            "Move the id to the transactionalId of @KafkaClient and call the client under a lock, or remove the id."))));
   }
 }

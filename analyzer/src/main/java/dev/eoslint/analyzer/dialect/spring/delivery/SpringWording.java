@@ -88,7 +88,7 @@ public final class SpringWording {
           .with(
               Mistake.AFTER_COMPLETION,
               Explanation.ofFix(
-                      "Send in executeInTransaction, or use an outbox table if the record must"
+                      "Send in executeInTransaction, or write to an outbox table before the commit if the record must"
                           + " survive a crash.")
                   .withWhy(
                       "The template waits for the commit of a database transaction that has"
