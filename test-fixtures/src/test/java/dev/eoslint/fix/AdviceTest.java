@@ -31,6 +31,16 @@ final class AdviceTest {
     project = new FixProject(root);
   }
 
+  @Test
+  void gapOnAutoCommitSparesTheModeThatNeedsIt() throws Exception {
+    loop("if (eos) { TRANSACTION } else { PRINT }", COMPLETE.replace("in.put(\"enable", "if (!eos) in.put(\"enable"));
+
+    assertThat(project.result().coverage().gaps())
+        .filteredOn(gap -> gap.remedy().contains("enable.auto.commit"))
+        .isNotEmpty()
+        .allMatch(gap -> gap.remedy().contains("another mode or loop"));
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {

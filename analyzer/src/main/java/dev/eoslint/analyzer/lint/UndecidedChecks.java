@@ -31,11 +31,15 @@ import java.util.stream.Stream;
 record UndecidedChecks(KafkaApplication application, SourceTree sources, Predicate<Site> reported) {
   private static final List<Check> OF_CONSUMER =
       List.of(
-          new Check("enable.auto.commit", "false", "Auto-commit"),
-          new Check("isolation.level", "read_committed", "The isolation level"));
+          new Check(
+              "enable.auto.commit",
+              "false",
+              "Auto-commit",
+              " If another mode or loop has no commit but auto-commit, first give it a consumer with settings of its own."),
+          new Check("isolation.level", "read_committed", "The isolation level", ""));
   private static final String ID = "transactional.id";
 
-  private record Check(String key, String safe, String subject) {}
+  private record Check(String key, String safe, String subject, String caution) {}
 
   /** A gap, and the others that say less about the same. */
   private record Undecided(CoverageGap gap, Predicate<CoverageGap> replaces) {}
@@ -87,8 +91,8 @@ record UndecidedChecks(KafkaApplication application, SourceTree sources, Predica
                     check.subject() + " of a transactional pipeline",
                     lost,
                     pipeline.entry(),
-                    "Set %s to the constant %s, after all other settings of the consumer."
-                        .formatted(check.key(), check.safe())))
+                    "Set %s to the constant %s, after all other settings of the consumer.%s"
+                        .formatted(check.key(), check.safe(), check.caution())))
         .map(
             gap ->
                 new Undecided(
