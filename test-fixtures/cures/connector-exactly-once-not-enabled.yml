@@ -74,3 +74,38 @@
     - file: mm2.properties
       old: 'exactly.once.source.support=enabled'
       new: "exactly.once.source.support=enabled\nwest.exactly.once.source.support=enabled"
+
+- name: enables it for the source cluster
+  fixture: mirror-maker-without-alias
+  advice: Set west.exactly.once
+  stays: true
+  edits:
+    - {file: mm2.properties, old: 'exactly.once.source.support', new: 'east.exactly.once.source.support'}
+
+- name: enables it for the flow
+  fixture: mirror-maker-without-alias
+  advice: Set west.exactly.once
+  stays: true
+  edits:
+    - file: mm2.properties
+      old: 'exactly.once.source.support'
+      new: 'east->west.exactly.once.source.support'
+
+- name: replaces the alias of the source
+  fixture: mirror-maker-with-source-alias
+  advice: Set west.exactly.once
+  edits:
+    - {file: mm2.properties, old: 'east.exactly', new: 'west.exactly'}
+
+- name: ends a transaction at each poll
+  fixture: ../../../delivery/wrong-setting/debezium-connector-transaction-boundary
+  advice: to poll
+  edits:
+    - {file: parcels-changes.json, old: '"connector"', new: '"poll"'}
+
+- name: ends a transaction at the default interval
+  fixture: ../../../delivery/wrong-setting/debezium-connector-transaction-boundary
+  advice: to poll
+  stays: true
+  edits:
+    - {file: parcels-changes.json, old: '"connector"', new: '"interval"'}

@@ -88,10 +88,10 @@ final class ExactlyOnceSupport {
 
   /** Returns the hazards of a whole file for the dedicated mode of MirrorMaker. */
   static Stream<DeliveryHazard> ofMirrorMaker(ConnectConfig file) {
-    List<Worker> workers =
-        Mirrors.ofDedicated(file).stream().flatMap(flow -> flow.workers().stream()).toList();
+    List<Connector> flows = Mirrors.ofDedicated(file);
     Optional<Setting> enabled =
-        workers.stream()
+        flows.stream()
+            .flatMap(flow -> flow.workers().stream())
             .flatMap(worker -> worker.properties().when(Worker.EXACTLY_ONCE, "enabled").stream())
             .findFirst();
     if (enabled.isPresent()) {
@@ -109,20 +109,26 @@ final class ExactlyOnceSupport {
                       "Set %s=true, and listeners to an address that only the other nodes can reach."
                           .formatted(INTERNAL_REST)));
     }
-    return workers.stream()
-        .limit(1)
-        .flatMap(
-            worker ->
-                file.when(Worker.EXACTLY_ONCE, "enabled").stream()
-                    .map(
-                        setting ->
-                            hazard(
-                                setting,
-                                false,
-                                "%s has no effect without the alias of the target cluster."
-                                    .formatted(Worker.EXACTLY_ONCE),
-                                AT_LEAST_ONCE,
-                                enable(worker))));
+    return flows.stream().flatMap(flow -> withoutTargetAlias(flow, file).stream()).limit(1);
+  }
+
+  /** Source: {@code MirrorMakerConfig.workerConfig}, which reads the keys of the target cluster. */
+  private static Optional<DeliveryHazard> withoutTargetAlias(Connector flow, ConnectConfig file) {
+    Worker worker = flow.workers().get(0);
+    return file.when(Worker.EXACTLY_ONCE, "enabled")
+        .or(
+            () ->
+                file.when(Mirrors.sourceOf(flow) + "." + Worker.EXACTLY_ONCE, "enabled")
+                    .filter(any -> worker.properties().lacks(Worker.EXACTLY_ONCE)))
+        .map(
+            setting ->
+                hazard(
+                    setting,
+                    false,
+                    "%s has no effect on %s without the alias of the target cluster."
+                        .formatted(Worker.EXACTLY_ONCE, flow.name()),
+                    AT_LEAST_ONCE,
+                    enable(worker)));
   }
 
   private static Optional<DeliveryHazard> ofValue(Worker worker, Setting setting) {

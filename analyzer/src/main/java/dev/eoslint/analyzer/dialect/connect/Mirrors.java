@@ -39,6 +39,11 @@ final class Mirrors {
     return flows;
   }
 
+  /** Returns the alias of the cluster that a flow reads. */
+  static String sourceOf(Connector flow) {
+    return flow.name().substring(0, flow.name().indexOf("->"));
+  }
+
   private static Connector dedicated(String source, String target, Site site, ConnectConfig file) {
     String name = source + "->" + target;
     List<Setting> settings = new ArrayList<>();
