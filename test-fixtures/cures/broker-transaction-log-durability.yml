@@ -46,3 +46,36 @@
   edits:
     - {file: values.yaml, old: 'isr: 1', new: 'isr: 2'}
     - {file: values.yaml, old: 'factor: 1', new: 'factor: 3'}
+
+- name: lowers the factor of the offsets
+  fixture: more-copies-of-offsets-than-brokers
+  advice: FACTOR to 2
+  edits:
+    - {file: docker-compose.yml, old: 'FACTOR: 3', new: 'FACTOR: 2'}
+
+- name: lowers the factor of the offsets on one broker only
+  fixture: more-copies-of-offsets-than-brokers
+  advice: FACTOR to 2
+  stays: true
+  edits:
+    - {file: docker-compose.yml, old: 'FACTOR: 3  #', new: 'FACTOR: 2  #'}
+
+- name: adds a broker for the offsets
+  fixture: more-copies-of-offsets-than-brokers
+  advice: Add brokers
+  edits:
+    - file: docker-compose.yml
+      old: 'services:'
+      new: "services:\n  tram-kafka-3:\n    image: confluentinc/cp-kafka:7.5.0\n    environment:\n      KAFKA_BROKER_ID: 3\n      KAFKA_ZOOKEEPER_CONNECT: zookeeper:2181\n      KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 3"
+
+- name: raises the factor of the offsets
+  fixture: one-copy-of-offsets
+  advice: offsets.topic.replication.factor
+  edits:
+    - {file: server.properties, old: 'factor=1', new: 'factor=3'}
+
+- name: lowers the minimum on brokers of any version
+  fixture: minimum-above-copies
+  advice: transaction.state.log.min.isr
+  edits:
+    - {file: server.properties, old: 'isr=4', new: 'isr=2'}

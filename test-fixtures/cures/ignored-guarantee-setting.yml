@@ -238,3 +238,95 @@
     - file: Functions.java
       old: 'import java.util.List;'
       new: "import java.util.List;\nimport org.springframework.cloud.stream.config.ListenerContainerCustomizer;\nimport org.springframework.kafka.core.KafkaTemplate;\nimport org.springframework.kafka.listener.*;"
+
+- name: removes the error function
+  fixture: cloud-stream-dead-letters-beside-error-function
+  advice: Remove error-handler-definition
+  edits:
+    - file: application.properties
+      old: 'spring.cloud.stream.bindings.settle-in-0.error-handler-definition=onFailure'
+      new: ''
+
+- name: leaves the record to the error function
+  fixture: cloud-stream-dead-letters-beside-error-function
+  advice: remove enable-dlq and let that function
+  edits:
+    - file: application.properties
+      old: 'spring.cloud.stream.kafka.bindings.settle-in-0.consumer.enable-dlq=true'
+      new: ''
+
+- name: takes one record
+  fixture: cloud-stream-dead-letters-of-reactive-function
+  advice: Take one record
+  edits:
+    - {file: Functions.java, old: 'Flux<String>, Flux<Long>', new: 'String, Long'}
+    - {file: Functions.java, old: 'charges -> charges.map(Long::valueOf)', new: 'Long::valueOf'}
+
+- name: sends failed records on
+  fixture: cloud-stream-dead-letters-of-reactive-function
+  advice: remove enable-dlq and send failed records on
+  edits:
+    - file: application.properties
+      old: 'spring.cloud.stream.kafka.bindings.settle-in-0.consumer.enable-dlq=true'
+      new: ''
+    - {file: Functions.java, old: 'settle()', new: 'settle(StreamBridge bridge)'}
+    - file: Functions.java
+      old: 'map(Long::valueOf)'
+      new: 'concatMap(charge -> Mono.just(charge).map(Long::valueOf).onErrorResume(failure -> bridge.send("charges-dead", charge) ? Mono.empty() : Mono.error(failure)))'
+    - file: Functions.java
+      old: 'publisher.Flux;'
+      new: "publisher.Flux;\nimport reactor.core.publisher.Mono;\nimport org.springframework.cloud.stream.function.StreamBridge;"
+
+- name: replaces auto-commit-offset
+  fixture: cloud-stream-dropped-auto-commit-offset
+  advice: to MANUAL instead
+  edits:
+    - file: application.properties
+      old: 'spring.cloud.stream.kafka.bindings.settle-in-0.consumer.auto-commit-offset=false'
+      new: 'spring.cloud.stream.kafka.bindings.settle-in-0.consumer.ack-mode=MANUAL'
+
+- name: sets the ack-mode of the binding instead
+  fixture: cloud-stream-ack-mode-of-boot
+  advice: to MANUAL instead
+  edits:
+    - file: application.properties
+      old: 'spring.kafka.listener.ack-mode=manual'
+      new: 'spring.cloud.stream.kafka.bindings.settle-in-0.consumer.ack-mode=MANUAL'
+
+- name: sets the ack-mode outside the Kafka block
+  fixture: cloud-stream-ack-mode-of-boot
+  advice: to MANUAL instead
+  stays: true
+  edits:
+    - file: application.properties
+      old: 'spring.kafka.listener.ack-mode=manual'
+      new: 'spring.cloud.stream.bindings.settle-in-0.consumer.ack-mode=MANUAL'
+
+- name: replaces the prefix by the guarantee
+  fixture: cloud-stream-prefix-for-a-topology
+  advice: Remove it, and set
+  edits:
+    - file: application.properties
+      old: 'binder.transaction.transaction-id-prefix=settle-${HOSTNAME}-'
+      new: 'streams.binder.configuration.processing.guarantee=exactly_once_v2'
+
+- name: sets the guarantee of the message binder
+  fixture: cloud-stream-prefix-for-a-topology
+  advice: Remove it, and set
+  stays: true
+  edits:
+    - file: application.properties
+      old: 'binder.transaction.transaction-id-prefix=settle-${HOSTNAME}-'
+      new: 'binder.configuration.processing.guarantee=exactly_once_v2'
+
+- name: keys the rows by offset
+  fixture: connect-upsert-without-key
+  advice: pk.mode to kafka
+  edits:
+    - {file: orders-sink.properties, old: '=upsert', new: "=upsert\npk.mode=kafka"}
+
+- name: keys the rows by record key
+  fixture: connect-upsert-without-key
+  advice: or to record_key
+  edits:
+    - {file: orders-sink.properties, old: '=upsert', new: "=upsert\npk.mode=record_key\npk.fields=id"}

@@ -30,3 +30,9 @@
   stays: true
   edits:
     - {file: application.properties, old: 'producer.retries', new: 'retries'}
+
+- name: moves acks to the other producers
+  fixture: boot-common-properties
+  advice: to the configuration of the producers
+  edits:
+    - {file: application.yml, old: "properties:\n      acks", new: "producer:\n      acks"}

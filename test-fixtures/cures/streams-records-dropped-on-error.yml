@@ -31,3 +31,29 @@
     - file: MeterStreamsConfiguration.java
       old: 'import java.util.HashMap;'
       new: "import java.util.HashMap;\nimport org.springframework.kafka.streams.RecoveringDeserializationExceptionHandler;\nimport org.springframework.kafka.listener.ConsumerRecordRecoverer;"
+
+- name: upgrades Kafka Streams
+  fixture: ../../../delivery/error-handler-skips/streams-dead-letter-key-before-4-2
+  advice: Upgrade to Kafka Streams 4.2
+  edits:
+    - {file: pom.xml, old: '4.1.1', new: '4.2.0'}
+
+- name: upgrades only the clients
+  fixture: ../../../delivery/error-handler-skips/streams-dead-letter-key-before-4-2
+  advice: Upgrade to Kafka Streams 4.2
+  stays: true
+  edits:
+    - file: pom.xml
+      old: '<dependencies>'
+      new: '<dependencies><dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>4.2.0</version></dependency>'
+
+- name: replaces the recoverer
+  fixture: ../../../delivery/error-handler-skips/streams-recovering-handler-logs
+  advice: Use a DeadLetterPublishingRecoverer
+  edits:
+    - file: Sorter.java
+      old: '(ConsumerRecordRecoverer) (record, failure) -> System.err.println(failure)'
+      new: 'new DeadLetterPublishingRecoverer(new KafkaTemplate<>(new DefaultKafkaProducerFactory<>(Map.of("bootstrap.servers", "kafka:9092"), new ByteArraySerializer(), new ByteArraySerializer())))'
+    - file: Sorter.java
+      old: 'listener.ConsumerRecordRecoverer;'
+      new: "listener.DeadLetterPublishingRecoverer;\nimport java.util.Map;\nimport org.apache.kafka.common.serialization.ByteArraySerializer;\nimport org.springframework.kafka.core.*;"

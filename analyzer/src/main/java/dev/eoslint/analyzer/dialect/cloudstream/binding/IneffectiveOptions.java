@@ -78,7 +78,7 @@ public final class IneffectiveOptions {
                       enabled,
                       "failed records do not reach the dead-letter topic",
                       "The function in error-handler-definition replaces the binder's own handler.",
-                      "Remove error-handler-definition, or let that function keep the record."));
+                      "Remove error-handler-definition, or remove enable-dlq and let that function keep the record."));
     }
     if (BindingView.is(view.common("consumer.batch-mode"), "true") && binders.isBefore(4, 0, 0)) {
       deadLetters(view)
@@ -116,7 +116,7 @@ public final class IneffectiveOptions {
                     enabled,
                     "the function is reactive",
                     "The binder's retries and dead-letter topic apply only to imperative functions.",
-                    "Take one record instead of a Flux, or send failed records on in onErrorResume()."));
+                    "Take one record instead of a Flux, or remove enable-dlq and send failed records on in an onErrorResume() for each record."));
   }
 
   /** Reports the message binder's transactions in an application that has only topologies. */
