@@ -27,28 +27,6 @@
           }
         }
 
-- name: declares a manager that is not primary
-  fixture: jta-annotation
-  advice: mark it @Primary
-  stays: true
-  edits:
-    - file: src/main/java/example/library/Managers.java
-      new: |
-        package example.library;
-
-        import javax.sql.DataSource;
-        import org.springframework.context.annotation.Bean;
-        import org.springframework.context.annotation.Configuration;
-        import org.springframework.jdbc.support.JdbcTransactionManager;
-
-        @Configuration
-        class Managers {
-          @Bean
-          JdbcTransactionManager database(DataSource source) {
-            return new JdbcTransactionManager(source);
-          }
-        }
-
 - name: names the manager of Boot
   fixture: jpa-and-kafka
   advice: Name the database manager

@@ -91,7 +91,8 @@ final class KafkaManagers {
     if (primary.isPresent()) {
       return kindOf(primary.get());
     }
-    Set<Manager> kinds = kindsOf(declared);
+    Set<Manager> kinds =
+        declared.stream().map(KafkaManagers::kindOf).collect(Collectors.toCollection(HashSet::new));
     if (bootHasManager()) {
       kinds.add(Manager.KAFKA);
     }
@@ -108,14 +109,11 @@ final class KafkaManagers {
   }
 
   /** The lookup is by type, so the name "transactionManager" does not break the tie. */
-  private boolean areAllCandidates(List<SpringBeans.Bean> declared) {
-    Set<Manager> kinds = kindsOf(declared);
-    // Boot's Kafka manager does not back off for a database manager.
-    if (module.configurations().springEnvironment().views().stream()
-        .allMatch(BootSettings::hasManager)) {
-      kinds.add(Manager.KAFKA);
-    }
-    return kinds.equals(Set.of(Manager.KAFKA, Manager.DATABASE))
+  private static boolean areAllCandidates(List<SpringBeans.Bean> declared) {
+    return declared.stream()
+            .map(KafkaManagers::kindOf)
+            .collect(Collectors.toSet())
+            .equals(Set.of(Manager.KAFKA, Manager.DATABASE))
         && declared.stream().map(bean -> bean.method().owner()).distinct().count() == 1
         && declared.stream()
             .map(SpringBeans.Bean::method)
@@ -125,12 +123,6 @@ final class KafkaManagers {
                         && method.owner().declaration().annotation("Configuration").isPresent()
                         && method.declaration().annotations().stream()
                             .allMatch(KafkaManagers::keepsCandidate));
-  }
-
-  private static Set<Manager> kindsOf(List<SpringBeans.Bean> declared) {
-    return declared.stream()
-        .map(KafkaManagers::kindOf)
-        .collect(Collectors.toCollection(HashSet::new));
   }
 
   private static boolean keepsCandidate(Annotation annotation) {
