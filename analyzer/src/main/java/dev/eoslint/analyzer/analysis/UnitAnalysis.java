@@ -169,7 +169,8 @@ final class UnitAnalysis {
     return new ModelAssembly(
             collected,
             new Attribution(context.unit(), workspace.modules()),
-            new VariableDefaults(search::maybeSet, search::onlyDefinition))
+            new VariableDefaults(
+                search::maybeSet, search::onlyDefinition, configurations::isLoadedAsProperties))
         .assemble(workspace.libraries().keys(), versions);
   }
 

@@ -344,6 +344,11 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
     return loaded.paths();
   }
 
+  /** Leaves out files that are bound to classes, whose library may replace placeholders. */
+  public boolean isLoadedAsProperties(String path) {
+    return loaded.isLoadedAsProperties(path);
+  }
+
   @Override
   public Optional<ConfigMap> properties(String name, String fromFile) {
     return loaded.load(name, fromFile);

@@ -28,6 +28,7 @@ final class LoadedProperties {
   private final List<AttachedFile> attached;
   private final ConfigurationFiles reader;
   private final Set<String> paths = new HashSet<>();
+  private final Set<String> asProperties = new HashSet<>();
   private final Set<CandidateFiles> candidates = new LinkedHashSet<>();
 
   LoadedProperties(NamedProperties names, List<AttachedFile> attached, ConfigurationFiles reader) {
@@ -38,6 +39,10 @@ final class LoadedProperties {
 
   boolean contains(String path) {
     return paths.contains(path);
+  }
+
+  boolean isLoadedAsProperties(String path) {
+    return asProperties.contains(path);
   }
 
   Set<String> paths() {
@@ -65,7 +70,8 @@ final class LoadedProperties {
     }
     contents
         .values()
-        .forEach(file -> file.entries().forEach(entry -> paths.add(entry.site().file())));
+        .forEach(file -> file.entries().forEach(entry -> asProperties.add(entry.site().file())));
+    paths.addAll(asProperties);
     Map<String, ConfigMap> maps = new TreeMap<>();
     contents.forEach((path, content) -> maps.put(path, asMap(content)));
     CandidateFiles files = new CandidateFiles(maps);

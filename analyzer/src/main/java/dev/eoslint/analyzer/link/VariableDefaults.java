@@ -14,12 +14,15 @@ import java.util.function.Predicate;
  *
  * @param maybeSet whether the repository may set the variable or property of a name
  * @param onlyDefinition the constant that all definitions in the repository give a property
+ * @param loadedByCode whether code loads the file of a path, which replaces no placeholders
  */
 public record VariableDefaults(
-    Predicate<String> maybeSet, Function<String, Optional<Value>> onlyDefinition) {
+    Predicate<String> maybeSet,
+    Function<String, Optional<Value>> onlyDefinition,
+    Predicate<String> loadedByCode) {
   /** Those of a repository whose files were not read. */
   public static final VariableDefaults NONE =
-      new VariableDefaults(name -> true, name -> Optional.empty());
+      new VariableDefaults(name -> true, name -> Optional.empty(), path -> false);
 
   TransactionalIdentity applyTo(TransactionalIdentity identity) {
     Map<String, TransactionalIdentity.Assumption> assumed = new LinkedHashMap<>();
@@ -29,7 +32,19 @@ public record VariableDefaults(
             && value.textByDefault().isPresent()
             && assumed.keySet().containsAll(value.variables());
     return new TransactionalIdentity(
-        value, identity.site(), identity.prefix(), keepsDefaults, List.copyOf(assumed.values()));
+        value,
+        identity.site(),
+        identity.prefix(),
+        keepsDefaults,
+        List.copyOf(assumed.values()),
+        value.hasPart(Value.PerInstance.class) && isLoadedText(value));
+  }
+
+  private boolean isLoadedText(Value value) {
+    return value instanceof Value.Composite composite
+        ? composite.parts().stream().allMatch(this::isLoadedText)
+        : value.text().isPresent()
+            || value.innermostOrigin().filter(site -> loadedByCode.test(site.file())).isPresent();
   }
 
   private Value withDefaults(Value value, Map<String, TransactionalIdentity.Assumption> assumed) {

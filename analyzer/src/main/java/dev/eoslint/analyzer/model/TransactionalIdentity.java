@@ -12,13 +12,16 @@ import java.util.Optional;
  * @param keepsDefaults whether the value has variables, each with a default that nothing in the
  *     repository overrides
  * @param assumptions the variables in the value that are taken to keep their defaults
+ * @param unresolved whether it differs between instances only by placeholders in a file that the
+ *     code loads as it is
  */
 public record TransactionalIdentity(
     Value value,
     Site site,
     boolean prefix,
     boolean keepsDefaults,
-    @Internal List<Assumption> assumptions) {
+    @Internal List<Assumption> assumptions,
+    @Internal boolean unresolved) {
   /**
    * A variable that nothing in the repository overrides.
    *
@@ -43,7 +46,8 @@ public record TransactionalIdentity(
         value.variables().stream()
             .filter(any -> keepsDefaults)
             .map(name -> new Assumption(name, Optional.empty()))
-            .toList());
+            .toList(),
+        false);
   }
 
   /** Creates an identity whose variables, if it has any, may be set. */

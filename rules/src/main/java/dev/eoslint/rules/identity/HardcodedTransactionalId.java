@@ -22,7 +22,7 @@ import java.util.stream.Stream;
     since = "0.1.0",
     severity = Severity.WARNING,
     infoIf =
-        "a deployment file for production runs exactly one instance, or the id is a framework's default or the prefix in a shared Flink sink",
+        "a deployment file for production runs exactly one instance, or the id is a framework's default, the prefix in a shared Flink sink, or unique only by a placeholder that nothing is seen to replace",
     confidence = Confidence.MEDIUM,
     fixable = true,
     tags = {"producer", "transactions", "identity"})
@@ -32,6 +32,32 @@ public final class HardcodedTransactionalId implements Rule {
   @Override
   public List<Problem> judge(KafkaApplication application) {
     Identities identities = new Identities(application);
+    return Stream.concat(constants(identities, application), unresolved(identities)).toList();
+  }
+
+  /** A start script may fill the file in, so this is no proof, even with replicas. */
+  private static Stream<Problem> unresolved(Identities identities) {
+    return identities.all().stream()
+        .filter(each -> each.identity().unresolved() && !identities.isShared(each))
+        .filter(each -> !each.producer().framework().managesClients())
+        .filter(
+            each ->
+                each.producer().configs().stream()
+                    .allMatch(config -> config.lastSetting("config.providers").isEmpty()))
+        .map(
+            each ->
+                Problem.at(
+                        each.identity().site(),
+                        "Nothing is seen to replace the placeholder in this transactional id.")
+                    .withSeverity(Severity.INFO)
+                    .withWhy(
+                        "The code loads the file as it is. Unless a start script fills it in, all"
+                            + " instances have the same id and fence each other.")
+                    .withFix("Append the unique part in code instead: " + IdSuffix.HOST_IN_JAVA)
+                    .withRelated(each.producer().creation(), "the producer"));
+  }
+
+  private static Stream<Problem> constants(Identities identities, KafkaApplication application) {
     return identities.sharedByReplicas().stream()
         .filter(each -> identities.scaledDeployment(each).isEmpty())
         .filter(each -> !identities.isShared(each))
@@ -47,8 +73,7 @@ public final class HardcodedTransactionalId implements Rule {
                                 .withSeverity(severity(each, identities)),
                             each,
                             identities,
-                            application)))
-        .toList();
+                            application)));
   }
 
   /**
