@@ -287,3 +287,26 @@
     - file: Billing.java
       old: 'this::bill'
       new: 'order -> bill(order).doOnSuccess(saved -> order.receiverOffset().acknowledge())'
+
+- name: deletes the input of a source task in commitRecord
+  fixture: ../../../delivery/early-commit/source-task-deletes-in-poll
+  advice: Release the input in commitRecord()
+  edits:
+    - {file: SlipTask.java, old: 'slip.delete();', new: 'pending.put(record, slip);'}
+    - file: SlipTask.java
+      old: 'private Inbox inbox;'
+      new: |-
+        private Inbox inbox;
+          private final Map<SourceRecord, File> pending = new ConcurrentHashMap<>();
+
+          @Override
+          public void commitRecord(SourceRecord record, RecordMetadata metadata) {
+            pending.remove(record).delete();
+          }
+    - file: SlipTask.java
+      old: 'package orchard;'
+      new: |-
+        package orchard;
+        import java.util.Map;
+        import java.util.concurrent.ConcurrentHashMap;
+        import org.apache.kafka.clients.producer.RecordMetadata;

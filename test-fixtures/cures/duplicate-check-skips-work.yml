@@ -49,3 +49,56 @@
         package se.norrsken.meters;
         import org.springframework.jdbc.support.JdbcTransactionManager;
         import org.springframework.transaction.support.TransactionTemplate;
+
+- name: remembers the id after the commit
+  fixture: mark-in-memory-before-the-commit
+  advice: add it only after they are committed
+  edits:
+    - file: OrderListener.java
+      old: |-
+        @Transactional
+          public
+      new: 'public'
+    - file: OrderListener.java
+      old: 'JdbcTemplate jdbc;'
+      new: |-
+        JdbcTemplate jdbc;
+          private final TransactionTemplate database;
+    - file: OrderListener.java
+      old: 'jdbc.update("INSERT INTO orders (id) VALUES (?) ON CONFLICT DO NOTHING", id)'
+      new: 'database.executeWithoutResult(status -> jdbc.update("INSERT INTO orders (id) VALUES (?) ON CONFLICT DO NOTHING", id))'
+    - file: OrderListener.java
+      old: 'package com.acme;'
+      new: |-
+        package com.acme;
+        import org.springframework.transaction.support.TransactionTemplate;
+
+- name: stores the id with the other writes
+  fixture: mark-in-memory-before-the-commit
+  advice: in the same database transaction
+  edits:
+    - file: OrderListener.java
+      old: '!done.contains(id)'
+      new: 'jdbc.update("INSERT INTO inbox (id) VALUES (?) ON CONFLICT DO NOTHING", id) == 1'
+    - {file: OrderListener.java, old: 'done.add(id);', new: ''}
+
+- name: adds the topic and partition to the offset
+  fixture: offset-as-key-in-a-transaction
+  advice: add the topic and partition
+  edits:
+    - file: OrderListener.java
+      old: 'String.valueOf(order.offset())'
+      new: 'order.topic() + "-" + order.partition() + "-" + order.offset()'
+
+- name: adds only the topic to the offset
+  fixture: offset-as-key-in-a-transaction
+  advice: add the topic and partition
+  stays: true
+  edits:
+    - {file: OrderListener.java, old: 'String.valueOf(order.offset())', new: 'order.topic() + "-" + order.offset()'}
+
+- name: turns the check around
+  fixture: ../../../delivery/faulty-duplicate-check/sp-inverted-check-beside-a-transactional-send
+  advice: if the insert has changed a row
+  edits:
+    - {file: PaymentService.java, old: 'if (fresh)', new: 'if (!fresh)'}

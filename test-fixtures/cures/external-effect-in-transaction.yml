@@ -690,3 +690,133 @@
       new: |-
         package com.acme;
         import com.acme.sdk.Settlement;
+
+- name: gives Stripe the position of the record
+  fixture: stripe-payment
+  advice: the provider's idempotency key
+  edits:
+    - file: OrderListener.java
+      old: 'PaymentIntent.create(payment);'
+      new: |-
+        String id = order.topic() + "-" + order.partition() + "-" + order.offset();
+            PaymentIntent.create(payment, RequestOptions.builder().setIdempotencyKey(id).build());
+    - file: OrderListener.java
+      old: 'package com.acme;'
+      new: |-
+        package com.acme;
+        import com.stripe.net.RequestOptions;
+
+- name: gives Stripe a random key
+  fixture: stripe-payment
+  advice: the provider's idempotency key
+  stays: true
+  edits:
+    - file: OrderListener.java
+      old: 'PaymentIntent.create(payment);'
+      new: |-
+        String id = UUID.randomUUID().toString();
+            PaymentIntent.create(payment, RequestOptions.builder().setIdempotencyKey(id).build());
+    - file: OrderListener.java
+      old: 'package com.acme;'
+      new: |-
+        package com.acme;
+        import com.stripe.net.RequestOptions;
+        import java.util.UUID;
+
+- name: names the object and the indexed document after the record
+  fixture: object-and-index-under-new-ids
+  advice: so that a retry overwrites it
+  edits:
+    - {file: OrderListener.java, old: '.document(', new: '.id(name).document('}
+    - file: OrderListener.java
+      old: 'UUID.randomUUID()'
+      new: 'order.topic() + "-" + order.partition() + "-" + order.offset()'
+
+- name: saves the document under the position of the record
+  fixture: document-without-id
+  advice: only create it if it is absent
+  edits:
+    - file: OrderListener.java
+      old: 'invoice.setText('
+      new: |-
+        invoice.setId(order.topic() + "-" + order.partition() + "-" + order.offset());
+            invoice.setText(
+
+- name: creates the document if it is absent
+  fixture: document-without-id
+  advice: only create it if it is absent
+  edits:
+    - file: OrderListener.java
+      old: 'invoice.setText('
+      new: |-
+        invoice.setId(order.topic() + "-" + order.partition() + "-" + order.offset());
+            invoice.setText(
+    - file: OrderListener.java
+      old: 'mongo.save(invoice);'
+      new: |-
+        if (mongo.findById(invoice.getId(), Invoice.class) == null) {
+              mongo.insert(invoice);
+            }
+
+- name: saves the document under a random id
+  fixture: document-without-id
+  advice: only create it if it is absent
+  stays: true
+  edits:
+    - file: OrderListener.java
+      old: 'invoice.setText('
+      new: |-
+        invoice.setId(UUID.randomUUID().toString());
+            invoice.setText(
+    - file: OrderListener.java
+      old: 'package com.acme;'
+      new: |-
+        package com.acme;
+        import java.util.UUID;
+
+- name: has Temporal reject a known workflow id
+  fixture: temporal-workflow
+  advice: have the engine reject a duplicate
+  edits:
+    - file: OrderListener.java
+      old: '.build()'
+      new: |-
+        .setWorkflowId(order.topic() + "-" + order.partition() + "-" + order.offset())
+                .setWorkflowIdReusePolicy(WorkflowIdReusePolicy.WORKFLOW_ID_REUSE_POLICY_REJECT_DUPLICATE).build()
+    - file: OrderListener.java
+      old: 'temporal.newUntypedWorkflowStub("Shipping", options).start(order.value());'
+      new: |-
+        try {
+              temporal.newUntypedWorkflowStub("Shipping", options).start(order.value());
+            } catch (WorkflowExecutionAlreadyStarted duplicate) {
+              // An earlier delivery has started it.
+            }
+    - file: OrderListener.java
+      old: 'package com.acme;'
+      new: |-
+        package com.acme;
+        import io.temporal.api.enums.v1.WorkflowIdReusePolicy;
+        import io.temporal.client.WorkflowExecutionAlreadyStarted;
+
+- name: starts the workflow under a random id
+  fixture: temporal-workflow
+  advice: have the engine reject a duplicate
+  stays: true
+  edits:
+    - {file: OrderListener.java, old: '.build()', new: '.setWorkflowId(UUID.randomUUID().toString()).build()'}
+    - file: OrderListener.java
+      old: 'package com.acme;'
+      new: |-
+        package com.acme;
+        import java.util.UUID;
+
+- name: sends the mail right before the mark
+  fixture: mail-before-other-work-in-a-check
+  advice: make this the last call
+  edits:
+    - {file: OrderListener.java, old: 'sender.send(mail);', new: ''}
+    - file: OrderListener.java
+      old: 'jdbc.update("INSERT'
+      new: |-
+        sender.send(mail);
+              jdbc.update("INSERT

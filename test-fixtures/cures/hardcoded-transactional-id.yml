@@ -123,3 +123,23 @@
     - file: ReadingsJob.java
       old: '.setRecordSerializer('
       new: '.setTransactionalIdPrefix("meters-readings").setRecordSerializer('
+
+- name: gives the group its own value first
+  fixture: group-reads-the-prefix
+  advice: first write its present value there
+  edits:
+    - {file: application.properties, old: '${spring.kafka.producer.transaction-id-prefix}', new: 'billing'}
+    - {file: application.properties, old: 'prefix=billing', new: 'prefix=billing-${HOSTNAME:${random.uuid}}-'}
+
+- name: escapes the host name in an ENV
+  fixture: prefix-in-a-dockerfile
+  advice: in an ENV, write
+  edits:
+    - {file: Dockerfile, old: 'PREFIX=billing-', new: 'PREFIX=billing-\${HOSTNAME}-'}
+
+- name: lets the image build expand the host name
+  fixture: prefix-in-a-dockerfile
+  advice: in an ENV, write
+  stays: true
+  edits:
+    - {file: Dockerfile, old: 'PREFIX=billing-', new: 'PREFIX=billing-${HOSTNAME}-'}

@@ -17,3 +17,51 @@
           }
 
           @Scheduled(
+
+- name: keeps a producer and an id for each thread
+  fixture: rest-controller
+  advice: a producer and id each
+  edits:
+    - file: TicketDesk.java
+      old: |-
+        try (KafkaProducer<String, String> producer = new KafkaProducer<>(config())) {  // expect: producer-per-transaction
+              producer.initTransactions();
+      new: 'KafkaProducer<String, String> producer = producers.get();'
+    - file: TicketDesk.java
+      old: |-
+        producer.commitTransaction();
+            }
+      new: 'producer.commitTransaction();'
+    - file: TicketDesk.java
+      old: 'public class TicketDesk {'
+      new: |-
+        public class TicketDesk {
+          private final ThreadLocal<KafkaProducer<String, String>> producers = ThreadLocal.withInitial(TicketDesk::open);
+
+          private static KafkaProducer<String, String> open() {
+            KafkaProducer<String, String> producer = new KafkaProducer<>(config());
+            producer.initTransactions();
+            return producer;
+          }
+    - file: TicketDesk.java
+      old: 'System.getenv("POD_NAME")'
+      new: 'System.getenv("POD_NAME") + "-" + Thread.currentThread().getName()'
+
+- name: locks one producer for all requests
+  fixture: rest-controller
+  advice: a producer and id each
+  edits:
+    - file: TicketDesk.java
+      old: |-
+        try (KafkaProducer<String, String> producer = new KafkaProducer<>(config())) {  // expect: producer-per-transaction
+              producer.initTransactions();
+      new: 'synchronized (producer) {'
+    - file: TicketDesk.java
+      old: 'public class TicketDesk {'
+      new: |-
+        public class TicketDesk {
+          private final KafkaProducer<String, String> producer = new KafkaProducer<>(config());
+
+          TicketDesk() {
+            producer.initTransactions();
+          }
