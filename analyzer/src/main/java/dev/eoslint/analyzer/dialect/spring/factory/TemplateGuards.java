@@ -4,7 +4,6 @@ import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.query.CalledNames;
 import dev.eoslint.analyzer.engine.query.Reporting;
-import dev.eoslint.analyzer.engine.query.ValueUses;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
@@ -71,15 +70,8 @@ record TemplateGuards(SpringBeans beans) {
   }
 
   private static boolean isOnlyLogged(Site asked, TypeSymbol symbol) {
-    TypeDeclaration type = symbol.declaration();
-    List<Site> logs =
-        TreeWalk.find(Statement.class, type)
-            .filter(each -> each instanceof Statement.If ? onlyLogs(each, symbol) : isLog(each))
-            .map(Statement::site)
-            .toList();
-    return ValueUses.of(asked, symbol).stream()
-        .allMatch(read -> logs.stream().anyMatch(log -> log.contains(read)));
-  }
+return TreeWalk.find(Statement.class, symbol.declaration()).filter(each -> each.site().contains(asked)).anyMatch(each -> each instanceof Statement.If ? onlyLogs(each, symbol) : isLog(each));
+}
 
   private static boolean onlyLogs(Statement statement, TypeSymbol type) {
     if (statement instanceof Statement.If decision) {
