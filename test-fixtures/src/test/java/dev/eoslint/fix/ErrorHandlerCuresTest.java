@@ -211,7 +211,36 @@ void rethrowingLeavesAnInfoSinceAnErrorHandlerMayStopTheService(String handler) 
     assertThat(project.failing()).doesNotContain("transactional-id-shared-in-process");
   }
 
-  private void service(String handler) throws IOException {
+  @Test
+void fencingOfOneProducerDoesNotBreakAnotherWithAnOpenTransaction() throws IOException {
+ type("", FIELD + """
+        void write(String value) {
+          try {
+            producer.beginTransaction();
+            if (value.isEmpty()) {
+              return;
+            }
+            producer.send(new ProducerRecord<>("journal", value));
+            producer.commitTransaction();
+          } catch (ProducerFencedException e) {
+            producer.close();
+            producer = open();
+          }
+        }
+        public static void main(String[] args) {
+          Relay orders = new Relay();
+          Relay audit = new Relay();
+          for (String value : args) {
+            orders.write(value);
+            audit.write(value);
+          }
+        }
+        """);
+
+ assertThat(project.failing()).contains("transaction-not-completed").doesNotContain(REUSED);
+}
+
+private void service(String handler) throws IOException {
     type(
         "@RestController",
         """

@@ -166,7 +166,7 @@ final class TryStatements {
           .forEach(
               (exception, states) -> {
                 State start = State.join(states).orElseThrow();
-                start.changeAllStatuses(status -> status.whenCaught(described));
+                start.protocol().enterHandler(status -> status.whenCaught(described));
                 enter(
                     handler,
                     caught.size() == 1 && isExpected(handler, at) ? guessed : List.of(),
@@ -189,7 +189,7 @@ final class TryStatements {
                                                 at.frame().type().resolve(type).name(), state))))
             .ifPresent(
                 state -> {
-                  state.changeAllStatuses(status -> status.whenPerhapsCaught(described));
+                  state.protocol().enterHandler(status -> status.whenPerhapsCaught(described));
                   Witnesses.guessedFailure(state);
                   enter(handler, List.of(), state, at);
                   run(handler, Thrown.ANYTHING, state, ends, at);

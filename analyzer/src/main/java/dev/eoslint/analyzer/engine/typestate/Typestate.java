@@ -22,7 +22,7 @@ public interface Typestate {
   /** Returns whether every call on the object fails, so that a failure needs no new fault. */
   default boolean isBroken() { return false; }
 
-/** Returns whether a handler has caught an error after which the client never works again. */
+/** Returns whether a handler has closed the client after a fatal error. */
 default boolean isUnusable() { return false; }
 
   /**

@@ -36,7 +36,7 @@ public record FatalError(
     return true;
   }
 
-  @Override public boolean isUnusable() { return caught.isPresent(); }
+  
 
 @Override public boolean isBroken() {
     return true;
