@@ -75,7 +75,7 @@ public final class HoconFiles {
   }
 
   /** Returns the {@code reference.conf} files, unresolved. */
-  public HoconLayers reference() {
+  private HoconLayers reference() {
     return HoconLayers.parsed(resources("reference.conf"));
   }
 

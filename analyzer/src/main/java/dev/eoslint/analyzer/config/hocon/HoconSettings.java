@@ -63,13 +63,6 @@ public record HoconSettings(Map<List<String>, Leaf> leaves, boolean complete) {
     return new HoconSettings(below, complete && !below.isEmpty());
   }
 
-  /** Returns these settings without a value or an object. */
-  public HoconSettings without(List<String> prefix) {
-    Map<List<String>, Leaf> rest = new LinkedHashMap<>(leaves);
-    rest.keySet().removeIf(names -> startsWith(names, prefix));
-    return new HoconSettings(rest, complete);
-  }
-
   /** Returns these settings over {@code fallback}. */
   public HoconSettings withFallback(HoconSettings fallback) {
     Map<List<String>, Leaf> merged = new LinkedHashMap<>(leaves);

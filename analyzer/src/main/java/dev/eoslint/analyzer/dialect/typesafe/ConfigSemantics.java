@@ -84,7 +84,6 @@ final class ConfigSemantics implements ThirdPartySemantics {
               : name.map(files::load)
                   .or(() -> layersOf(call.argumentOrOpaque(0), call).map(files::load));
       case "defaultApplication" -> Optional.of(files.parse(APPLICATION, Place.CLASS_PATH));
-      case "defaultReference" -> Optional.of(files.resolve(files.reference()));
       case "parseResources", "parseResourcesAnySyntax" ->
           Optional.of(name.map(each -> files.parse(each, Place.CLASS_PATH)).orElse(UNKNOWN));
       case "parseFile", "parseFileAnySyntax" ->
@@ -100,9 +99,6 @@ final class ConfigSemantics implements ThirdPartySemantics {
     HoconFiles files = configurations.hoconFiles();
     return switch (call.method()) {
       case "resolve" -> Optional.of(object(CONFIG, files.resolve(layers), call));
-      // The substitutions come from another config, so what the files say is only a default.
-      case "resolveWith" ->
-          Optional.of(object(CONFIG, files.resolve(UNKNOWN.withFallback(layers)), call));
       case "root" -> Optional.of(object(OBJECT, layers, call));
       case "withFallback" ->
           Optional.of(
@@ -128,8 +124,6 @@ final class ConfigSemantics implements ThirdPartySemantics {
     return switch (call.method()) {
       case "getConfig" -> Optional.of(object(CONFIG, HoconLayers.of(settings.under(path)), call));
       case "getObject" -> Optional.of(object(OBJECT, HoconLayers.of(settings.under(path)), call));
-      case "withoutPath" ->
-          Optional.of(object(CONFIG, HoconLayers.of(settings.without(path)), call));
       case "getString", "getInt", "getLong", "getNumber", "getDouble", "getAnyRef" ->
           leaf.map(found -> AbstractValue.of(found.value()));
       case "getBoolean" ->
@@ -175,7 +169,6 @@ final class ConfigSemantics implements ThirdPartySemantics {
                     path.get(0),
                     path.size() == 1 ? AbstractValue.of(leaf.value()) : AbstractValue.opaque()));
     return switch (call.method()) {
-      case "toConfig" -> Optional.of(object(CONFIG, layers, call));
       case "entrySet" -> Optional.of(entries(members, settings.complete(), call));
       case UNWRAPPED -> {
         ConfigMap map = settings.complete() ? ConfigMap.empty() : ConfigMap.unknown();
