@@ -105,7 +105,6 @@ record Pointcut(MethodSymbol declaring, Callee callee, int depth) {
       case "within", "target", "this" -> within(argument);
       case "execution" -> execution(argument);
       case "args" -> callee.declaration().map(method -> args(argument, method)).orElse(Match.MAYBE);
-      case "bean" -> bean(argument);
       default -> named(designator.group(1));
     };
   }
@@ -178,11 +177,6 @@ record Pointcut(MethodSymbol declaring, Callee callee, int depth) {
       }
     }
     return match.and(Match.of(wanted.size() == given.size()));
-  }
-
-  /** A bean method or an annotation can give a bean any name. */
-  private static Match bean(String pattern) {
-    return pattern.equals("*") ? Match.YES : Match.MAYBE;
   }
 
   private Match named(String name) {

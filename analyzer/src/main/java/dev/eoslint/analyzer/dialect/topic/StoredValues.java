@@ -84,10 +84,7 @@ final class StoredValues {
   }
 
   private void add(Expression value, MethodSymbol in) {
-    if (value instanceof Expression.Conditional choice) {
-      add(choice.whenTrue(), in);
-      add(choice.whenFalse(), in);
-    } else if (value instanceof Expression.Call call
+    if (value instanceof Expression.Call call
         && call.name().equals("requireNonNull")
         && !call.arguments().isEmpty()) {
       add(call.arguments().get(0), in);

@@ -14,15 +14,11 @@ import java.util.Optional;
  * The statement of a mapper method that a method of another class returns.
  *
  * <p>Source: <a href="https://mybatis.org/mybatis-3/java-api.html">Java API</a> of MyBatis, {@code
- * InsertProvider} and its relatives: without a name, the method is called as that of the mapper is
- * when the class implements {@code ProviderMethodResolver}, else {@code provideSql}.
+ * InsertProvider} and its relatives: without a name, the method is {@code provideSql}.
  */
 final class ProvidedStatement {
 
   private static final List<String> TYPES = List.of("type", "value");
-
-  private static final String RESOLVER =
-      "org.apache.ibatis.builder.annotation.ProviderMethodResolver";
 
   private ProvidedStatement() {}
 
@@ -30,7 +26,7 @@ final class ProvidedStatement {
   static Optional<AbstractValue> of(
       Annotation annotation, MethodSymbol mapper, Invocation invocation) {
     return provider(annotation, mapper)
-        .flatMap(type -> method(nameOf(annotation, type, mapper), type))
+        .flatMap(type -> method(nameOf(annotation, mapper), type))
         .map(method -> text(method, invocation))
         .filter(text -> text.text().isPresent());
   }
@@ -44,15 +40,11 @@ final class ProvidedStatement {
         .findFirst();
   }
 
-  private static String nameOf(Annotation annotation, TypeSymbol type, MethodSymbol mapper) {
+  private static String nameOf(Annotation annotation, MethodSymbol mapper) {
     return annotation
         .member("method")
         .flatMap(name -> ConstantTexts.of(name, mapper.owner()))
-        .orElseGet(
-            () ->
-                type.superTypeNames().contains(RESOLVER)
-                    ? mapper.declaration().name()
-                    : "provideSql");
+        .orElse("provideSql");
   }
 
   /** What it gets as arguments is out of view, so that only one method may have the name. */
