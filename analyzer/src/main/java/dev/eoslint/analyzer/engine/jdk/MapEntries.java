@@ -1,22 +1,19 @@
 package dev.eoslint.analyzer.engine.jdk;
 
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
-import dev.eoslint.analyzer.engine.spi.Engine;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
-import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
 import dev.eoslint.analyzer.engine.state.Listing;
 import dev.eoslint.analyzer.engine.state.Sequences;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * Models {@code Map.Entry} objects, such as {@code Map.entry(key, value)}, and {@code filter} and
- * {@code collect} on a stream of known entries, which it processes one by one.
+ * Models {@code Map.Entry} objects, such as {@code Map.entry(key, value)}, and {@code collect} on a
+ * stream of known entries, which it processes one by one.
  */
 public final class MapEntries implements LibrarySemantics {
   static final String KEY = "key";
@@ -54,7 +51,6 @@ public final class MapEntries implements LibrarySemantics {
     return switch (call.method()) {
       case "getKey" -> call.receiverAttribute(KEY).filter(any -> call.isOn(Sequences.ENTRY));
       case "getValue" -> call.receiverAttribute(VALUE).filter(any -> call.isOn(Sequences.ENTRY));
-      case "filter" -> entriesOf(call).map(entries -> filtered(entries, call));
       case "collect" ->
           entriesOf(call)
               .filter(any -> MapCollectors.isCollecting(call))
@@ -67,20 +63,5 @@ public final class MapEntries implements LibrarySemantics {
     return call.receiver()
         .map(stream -> Sequences.entries(stream, call.state()))
         .filter(entries -> !entries.isEmpty());
-  }
-
-  /** An entry that may or may not pass becomes an unknown one. */
-  private static AbstractValue filtered(List<AbstractValue> entries, Invocation call) {
-    List<AbstractValue> passing = new ArrayList<>();
-    for (AbstractValue entry : entries) {
-      AbstractValue passes =
-          call.run(call.argumentOrOpaque(0), List.of(entry), Engine.Timing.IN_PLACE);
-      if (passes.isKnown(true)) {
-        passing.add(entry);
-      } else if (!passes.isKnown(false)) {
-        passing.add(0, create(AbstractValue.opaque(), AbstractValue.opaque(), call));
-      }
-    }
-    return call.state().reference(Sequence.ofJust(passing));
   }
 }

@@ -29,9 +29,7 @@ final class TextParts implements LibrarySemantics {
   @Override
   public Optional<AbstractValue> call(Invocation call) {
     if (call.receiver().isEmpty()) {
-      return call.calls("org.apache.commons.lang3.StringUtils", "removeStart")
-          ? withoutPrefix(call)
-          : Optional.empty();
+      return Optional.empty();
     }
     AbstractValue receiver = call.receiver().get();
     List<String> given = call.arguments().stream().flatMap(each -> each.text().stream()).toList();
@@ -57,8 +55,6 @@ final class TextParts implements LibrarySemantics {
       case "lastIndexOf/1" ->
           Optional.of(number(text.lastIndexOf(given.get(0)), call)).filter(any -> byText);
       case "substring/1", "substring/2" -> substring(text, given).map(part -> part(receiver, part));
-      case "matches/1" ->
-          pattern(text, given).map(regex -> truth(regex.matcher(text).matches(), call));
       case "replaceAll/2", "replaceFirst/2" ->
           pattern(text, given)
               .filter(any -> !given.get(1).contains("$") && !given.get(1).contains("\\"))
@@ -79,21 +75,6 @@ final class TextParts implements LibrarySemantics {
               .map(parts -> call.state().reference(Sequence.array(parts)));
       default -> Optional.empty();
     };
-  }
-
-  private static Optional<AbstractValue> withoutPrefix(Invocation call) {
-    AbstractValue whole = call.argumentOrOpaque(0);
-    return whole
-        .text()
-        .flatMap(
-            text ->
-                call.argumentOrOpaque(1)
-                    .text()
-                    .map(
-                        prefix ->
-                            text.startsWith(prefix)
-                                ? part(whole, text.substring(prefix.length()))
-                                : whole));
   }
 
   private static Optional<String> substring(String text, List<String> given) {

@@ -121,9 +121,7 @@ final class TimeThresholds {
     } else if (expression instanceof Expression.Name name) {
       return Optional.of(name.identifier());
     }
-    return expression instanceof Expression.Call call
-        ? call.scope().flatMap(TimeThresholds::text).map(scope -> scope + "." + call.name())
-        : Optional.empty();
+    return Optional.empty();
   }
 
   /** {@code started + WINDOW}, {@code started.plus(WINDOW)}, {@code started.plusSeconds(90)}. */
