@@ -40,6 +40,8 @@ final class HeavyCalls {
   private final Set<Call> inUnit = new HashSet<>();
   private final Map<Call, Integer> inExecution = new HashMap<>();
 
+  private final Map<MethodSymbol, Integer> stepsInExecution = new HashMap<>();
+
   private record Call(MethodSymbol method, List<Object> inputs) {}
 
   HeavyCalls(Budget budget, Relevance relevance) {
@@ -50,6 +52,7 @@ final class HeavyCalls {
   void startExecution() {
     inExecution.clear();
     hugeInExecution.clear();
+    stepsInExecution.clear();
   }
 
   /** Runs the body of {@code method}; returns nothing if it has run often enough. */
@@ -65,9 +68,11 @@ final class HeavyCalls {
       return Optional.empty();
     } else if (heavy.contains(method)) {
       Call call = describe(method, inputs, at.state());
-      if (relevance.isWatched(at)
-          ? inExecution.getOrDefault(call, 0) >= RUNS_OF_A_PIPELINE
-          : inUnit.contains(call)) {
+      boolean repeats =
+          relevance.isWatched(at)
+              ? inExecution.getOrDefault(call, 0) >= RUNS_OF_A_PIPELINE
+              : inUnit.contains(call);
+      if (repeats || isSpentInHandler(method, at)) {
         return Optional.empty();
       }
     }
@@ -82,9 +87,18 @@ final class HeavyCalls {
         hugeInExecution.add(method);
       }
       inUnit.add(call);
+      stepsInExecution.merge(method, budget.taken() - start, Integer::sum);
       inExecution.merge(call, 1, Integer::sum);
     }
     return Optional.of(result);
+  }
+
+  /**
+   * A catch block runs once for each kind of exception and each round of its loop, and often calls
+   * the same long shutdown. So there, the runs of a method add up to a huge call.
+   */
+  private boolean isSpentInHandler(MethodSymbol method, ExecutionContext at) {
+    return at.frame().handlesException() && stepsInExecution.getOrDefault(method, 0) >= HUGE_STEPS;
   }
 
   private static Call describe(MethodSymbol method, List<AbstractValue> inputs, State state) {

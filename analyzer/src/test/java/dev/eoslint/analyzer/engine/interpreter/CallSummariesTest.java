@@ -127,4 +127,22 @@ final class CallSummariesTest {
     assertThat(ProbedCode.seen(root, service, helper))
         .containsExactly("{acks=all, id=1}", "{acks=all}");
   }
+
+  @Test
+  void aCatchBlockSkipsAMethodWhoseLongCallsHaveAddedUp() {
+    List<String> seen =
+        seen(
+            """
+            Gate gate = new Gate();
+            gate.open();
+            stop("first");
+            try { work(); } catch (Exception e) { stop("second"); }
+            try { work(); } catch (Exception e) { stop("third"); }
+            new Gate().open();
+            stop("fourth");
+            """,
+            "static void stop(String turn) { look(turn); %s }".formatted("{}".repeat(11_000)));
+
+    assertThat(seen).containsExactly("first", "second", "fourth");
+  }
 }
