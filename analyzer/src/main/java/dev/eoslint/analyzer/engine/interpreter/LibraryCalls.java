@@ -146,7 +146,7 @@ record LibraryCalls(Interpreter interpreter) {
             known -> known.forEach(failure -> fail(failure, invocation, at)),
             () -> failSomehow(invocation, at));
     new LibraryControlFlow(interpreter.relevance()).note(invocation);
-    concerned.forEach(each -> each.observe(invocation));
+    interpreter.semantics().observe(invocation);
     for (LibrarySemantics semantics : concerned) {
       Optional<AbstractValue> result = semantics.call(invocation);
       if (result.isPresent()) {

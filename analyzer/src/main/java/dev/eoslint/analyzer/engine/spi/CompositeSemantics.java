@@ -22,7 +22,21 @@ import java.util.stream.Stream;
  */
 public final class CompositeSemantics implements LibrarySemantics {
   private final List<LibrarySemantics> parts;
-  private final Map<List<String>, List<LibrarySemantics>> byTypeAndMethod = new HashMap<>();
+  private final Map<List<String>, Concerned> byTypeAndMethod = new HashMap<>();
+
+  private final Map<String, List<LibrarySemantics>> byHook = new HashMap<>();
+
+  /**
+   * The parts that the calls of one method concern, and those of them that observe or fail them.
+   */
+  private record Concerned(
+      List<LibrarySemantics> all,
+      List<LibrarySemantics> observing,
+      List<LibrarySemantics> failing) {
+    Concerned(List<LibrarySemantics> all) {
+      this(all, Implementers.of("observe", all), Implementers.of("failures", all));
+    }
+  }
 
   public CompositeSemantics(List<LibrarySemantics> parts) {
     this.parts = List.copyOf(parts);
@@ -34,21 +48,30 @@ public final class CompositeSemantics implements LibrarySemantics {
 
   /** Returns the parts that the calls of a method concern, with nested composites flattened. */
   public List<LibrarySemantics> partsFor(String type, String method) {
+    return concernedBy(type, method).all();
+  }
+
+  private Concerned concernedBy(String type, String method) {
     return byTypeAndMethod.computeIfAbsent(
         List.of(type, method),
         key ->
-            parts.stream()
-                .filter(part -> part.concerns(type, method))
-                .flatMap(
-                    part ->
-                        part instanceof CompositeSemantics nested
-                            ? nested.partsFor(type, method).stream()
-                            : Stream.of(part))
-                .toList());
+            new Concerned(
+                parts.stream()
+                    .filter(part -> part.concerns(type, method))
+                    .flatMap(
+                        part ->
+                            part instanceof CompositeSemantics nested
+                                ? nested.partsFor(type, method).stream()
+                                : Stream.of(part))
+                    .toList()));
   }
 
-  private List<LibrarySemantics> partsFor(Invocation call) {
-    return partsFor(call.typeName(), call.method());
+  private Concerned concernedBy(Invocation call) {
+    return concernedBy(call.typeName(), call.method());
+  }
+
+  private List<LibrarySemantics> partsWith(String hook) {
+    return byHook.computeIfAbsent(hook, name -> Implementers.of(name, parts));
   }
 
   @Override
@@ -58,22 +81,22 @@ public final class CompositeSemantics implements LibrarySemantics {
 
   @Override
   public Optional<AbstractValue> call(Invocation invocation) {
-    return FirstAnswer.of(partsFor(invocation), part -> part.call(invocation));
+    return FirstAnswer.of(concernedBy(invocation).all(), part -> part.call(invocation));
   }
 
   @Override
   public void observe(Invocation invocation) {
-    partsFor(invocation).forEach(part -> part.observe(invocation));
+    concernedBy(invocation).observing().forEach(part -> part.observe(invocation));
   }
 
   @Override
   public Optional<List<Failure>> failures(Invocation invocation) {
-    return FirstAnswer.of(partsFor(invocation), part -> part.failures(invocation));
+    return FirstAnswer.of(concernedBy(invocation).failing(), part -> part.failures(invocation));
   }
 
   @Override
   public Optional<String> superClassOf(String exception) {
-    return FirstAnswer.of(parts, part -> part.superClassOf(exception));
+    return FirstAnswer.of(partsWith("superClassOf"), part -> part.superClassOf(exception));
   }
 
   @Override
@@ -93,12 +116,12 @@ public final class CompositeSemantics implements LibrarySemantics {
 
   @Override
   public void resultDropped(AbstractValue result, Site call, State state, Frame frame) {
-    parts.forEach(part -> part.resultDropped(result, call, state, frame));
+    partsWith("resultDropped").forEach(part -> part.resultDropped(result, call, state, frame));
   }
 
   @Override
   public void onEscape(AbstractValue value, State state, Frame frame, Engine engine) {
-    parts.forEach(part -> part.onEscape(value, state, frame, engine));
+    partsWith("onEscape").forEach(part -> part.onEscape(value, state, frame, engine));
   }
 
   @Override
@@ -114,7 +137,7 @@ public final class CompositeSemantics implements LibrarySemantics {
 
   @Override
   public void notFollowed(UnfollowedCall call) {
-    parts.forEach(part -> part.notFollowed(call));
+    partsWith("notFollowed").forEach(part -> part.notFollowed(call));
   }
 
   @Override
@@ -124,7 +147,7 @@ public final class CompositeSemantics implements LibrarySemantics {
 
   @Override
   public Optional<AbstractValue> constant(String typeName, String field, Site site) {
-    return FirstAnswer.of(parts, part -> part.constant(typeName, field, site));
+    return FirstAnswer.of(partsWith("constant"), part -> part.constant(typeName, field, site));
   }
 
   @Override
@@ -144,7 +167,7 @@ public final class CompositeSemantics implements LibrarySemantics {
 
   @Override
   public boolean replaces(MethodSymbol method) {
-    return parts.stream().anyMatch(part -> part.replaces(method));
+    return partsWith("replaces").stream().anyMatch(part -> part.replaces(method));
   }
 
   @Override
