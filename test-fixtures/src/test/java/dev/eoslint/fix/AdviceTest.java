@@ -33,7 +33,9 @@ final class AdviceTest {
 
   @Test
   void gapOnAutoCommitSparesTheModeThatNeedsIt() throws Exception {
-    loop("if (eos) { TRANSACTION } else { PRINT }", COMPLETE.replace("in.put(\"enable", "if (!eos) in.put(\"enable"));
+    loop(
+        "if (eos) { TRANSACTION } else { PRINT }",
+        COMPLETE.replace("in.put(\"enable", "if (!eos) in.put(\"enable"));
 
     assertThat(project.result().coverage().gaps())
         .filteredOn(gap -> gap.remedy().contains("enable.auto.commit"))

@@ -96,15 +96,17 @@ final class ErrorHandlerCuresTest {
   }
 
   @ParameterizedTest
-@ValueSource(strings = {"throw e;", "producer.close(); throw new IllegalStateException(e);"})
-void rethrowingLeavesAnInfoSinceAnErrorHandlerMayStopTheService(String handler) throws IOException {
- service("catch (ProducerFencedException e) { " + handler + " }");
+  @ValueSource(strings = {"throw e;", "producer.close(); throw new IllegalStateException(e);"})
+  void rethrowingLeavesAnInfoSinceAnErrorHandlerMayStopTheService(String handler)
+      throws IOException {
+    service("catch (ProducerFencedException e) { " + handler + " }");
 
- assertThat(project.defaultFindings()).anyMatch(finding -> finding.rule().equals(REUSED));
- assertThat(project.failing()).isEmpty();
-}
+    assertThat(project.defaultFindings()).anyMatch(finding -> finding.rule().equals(REUSED));
+    assertThat(project.failing()).isEmpty();
+  }
 
-@Test void pooledBeanKeepsItsClosedProducerButOneOfARequestDoesNot() throws IOException {
+  @Test
+  void pooledBeanKeepsItsClosedProducerButOneOfARequestDoesNot() throws IOException {
     service("catch (ProducerFencedException e) { producer.close(); }");
     project
         .replace(RELAY, "@PostMapping", "@jakarta.ws.rs.POST")
@@ -212,8 +214,11 @@ void rethrowingLeavesAnInfoSinceAnErrorHandlerMayStopTheService(String handler) 
   }
 
   @Test
-void fencingOfOneProducerDoesNotBreakAnotherWithAnOpenTransaction() throws IOException {
- type("", FIELD + """
+  void fencingOfOneProducerDoesNotBreakAnotherWithAnOpenTransaction() throws IOException {
+    type(
+        "",
+        FIELD
+            + """
         void write(String value) {
           try {
             producer.beginTransaction();
@@ -237,10 +242,10 @@ void fencingOfOneProducerDoesNotBreakAnotherWithAnOpenTransaction() throws IOExc
         }
         """);
 
- assertThat(project.failing()).contains("transaction-not-completed").doesNotContain(REUSED);
-}
+    assertThat(project.failing()).contains("transaction-not-completed").doesNotContain(REUSED);
+  }
 
-private void service(String handler) throws IOException {
+  private void service(String handler) throws IOException {
     type(
         "@RestController",
         """

@@ -31,7 +31,8 @@ final class UnknownRuleInSuppression {
       return Stream.of(
           Problem.at(suppression.site(), "The suppression names no rule.")
               .withWhy(WHY)
-              .withFix("Write it as eoslint:ignore[rule-name] followed by the reason, or remove it if nothing is reported here."));
+              .withFix(
+                  "Write it as eoslint:ignore[rule-name] followed by the reason, or remove it if nothing is reported here."));
     }
     return suppression.rules().stream()
         .filter(rule -> !catalogue.isRuleOrGroup(rule.name()))
@@ -39,6 +40,7 @@ final class UnknownRuleInSuppression {
             rule ->
                 Problem.at(rule.site(), catalogue.unknown(rule.name()))
                     .withWhy(WHY)
-                    .withFix("Use the rule name that the finding shows in brackets, or remove it if nothing is reported here."));
+                    .withFix(
+                        "Use the rule name that the finding shows in brackets, or remove it if nothing is reported here."));
   }
 }

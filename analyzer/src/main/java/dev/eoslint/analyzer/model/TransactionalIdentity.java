@@ -46,11 +46,15 @@ public record TransactionalIdentity(
         value.variables().stream()
             .filter(any -> keepsDefaults)
             .map(name -> new Assumption(name, Optional.empty()))
-            .toList()); }
+            .toList());
+  }
 
-/** Creates an identity whose placeholders, if it has any, are replaced. */
-@Internal
-public TransactionalIdentity(Value value, Site site, boolean prefix, boolean keepsDefaults, List<Assumption> assumptions) { this(value, site, prefix, keepsDefaults, assumptions, false); }
+  /** Creates an identity whose placeholders, if it has any, are replaced. */
+  @Internal
+  public TransactionalIdentity(
+      Value value, Site site, boolean prefix, boolean keepsDefaults, List<Assumption> assumptions) {
+    this(value, site, prefix, keepsDefaults, assumptions, false);
+  }
 
   /** Creates an identity whose variables, if it has any, may be set. */
   public TransactionalIdentity(Value value, Site site, boolean prefix) {

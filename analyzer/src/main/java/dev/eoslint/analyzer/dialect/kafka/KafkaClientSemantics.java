@@ -204,7 +204,8 @@ public final class KafkaClientSemantics implements LibrarySemantics {
     new UnclosedProducers(facts).executionEnds(state, exception.isEmpty(), frame.detachments());
     if (exception.isEmpty()) {
       held.executionEnds(state, frame.detachments());
-      } nextRequests.executionEnds(state, exception.isEmpty(), frame);
+    }
+    nextRequests.executionEnds(state, exception.isEmpty(), frame);
   }
 
   @Override

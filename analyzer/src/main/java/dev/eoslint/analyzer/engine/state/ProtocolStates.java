@@ -158,9 +158,12 @@ public final class ProtocolStates {
     return statuses.has(TypestateTags.OF_CLIENT);
   }
 
-  public boolean hasUnusable() { return statuses.anyMatch(TypestateTags.OF_CLIENT, possible -> possible.isAny(Typestate::isUnusable)); }
+  public boolean hasUnusable() {
+    return statuses.anyMatch(
+        TypestateTags.OF_CLIENT, possible -> possible.isAny(Typestate::isUnusable));
+  }
 
-boolean isUnfinished() {
+  boolean isUnfinished() {
     return statuses.has(TypestateTags.UNFINISHED);
   }
 
@@ -182,16 +185,21 @@ boolean isUnfinished() {
   }
 
   /**
- * Applies what a catch block shows of each client. A fatal error breaks only the one that threw it, so if several are in question, the catch block alone proves none of them broken.
- */
-public void enterHandler(UnaryOperator<Typestate> caught) {
- Predicate<Typestate> mayHaveThrown = status -> caught.apply(status).isBroken();
- boolean several = idsOf(TypestateTags.UNFINISHED, mayHaveThrown).size() > 1;
- changeAll(status -> several && !status.isBroken() && mayHaveThrown.test(status) ? status.afterUnseenUse() : caught.apply(status));
-}
+   * Applies what a catch block shows of each client. A fatal error breaks only the one that threw
+   * it, so if several are in question, the catch block alone proves none of them broken.
+   */
+  public void enterHandler(UnaryOperator<Typestate> caught) {
+    Predicate<Typestate> mayHaveThrown = status -> caught.apply(status).isBroken();
+    boolean several = idsOf(TypestateTags.UNFINISHED, mayHaveThrown).size() > 1;
+    changeAll(
+        status ->
+            several && !status.isBroken() && mayHaveThrown.test(status)
+                ? status.afterUnseenUse()
+                : caught.apply(status));
+  }
 
-/**
- * Applies {@code change} to each protocol state that is not correlated with the enum constant in
+  /**
+   * Applies {@code change} to each protocol state that is not correlated with the enum constant in
    * any of {@code flags}.
    */
   public void changeNotToldApartBy(Collection<Flag> flags, UnaryOperator<Typestate> change) {

@@ -64,8 +64,8 @@ public final class ValueEquivalence {
       AbstractValue value, State state, int depth, Function<Value, Object> ofScalar) {
     if (value instanceof AbstractValue.Scalar scalar) {
       // A time stamp in a field, such as that of the last commit, is no more known than any value.
-boolean isStamp = depth < DEEPEST_OUTLINE && scalar.value() instanceof Value.Random;
-return isStamp ? Set.of() : ofScalar.apply(scalar.value());
+      boolean isStamp = depth < DEEPEST_OUTLINE && scalar.value() instanceof Value.Random;
+      return isStamp ? Set.of() : ofScalar.apply(scalar.value());
     }
     Set<Object> parts = new HashSet<>();
     for (HeapObject object : state.objects(value, HeapObject.class)) {

@@ -20,10 +20,14 @@ public interface Typestate {
   }
 
   /** Returns whether every call on the object fails, so that a failure needs no new fault. */
-  default boolean isBroken() { return false; }
+  default boolean isBroken() {
+    return false;
+  }
 
-/** Returns whether a handler has closed the client after a fatal error. */
-default boolean isUnusable() { return false; }
+  /** Returns whether a handler has closed the client after a fatal error. */
+  default boolean isUnusable() {
+    return false;
+  }
 
   /**
    * Returns whether the code in {@code frame} is watched (interpreted in full, and never pruned)

@@ -4,7 +4,6 @@ import dev.eoslint.analyzer.dialect.effect.call.CallObjects;
 import dev.eoslint.analyzer.dialect.effect.call.CallOutcome;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
 import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
-import dev.eoslint.analyzer.dialect.effect.call.RequestKeys;
 import dev.eoslint.analyzer.dialect.effect.call.OperationName;
 import dev.eoslint.analyzer.dialect.effect.call.RequestKeys;
 import dev.eoslint.analyzer.dialect.effect.catalogue.RowStep;

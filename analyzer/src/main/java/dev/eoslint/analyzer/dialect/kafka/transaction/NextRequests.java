@@ -59,7 +59,9 @@ public final class NextRequests {
   }
 
   /**
-   * Records the next call's begin for each producer that a fatal error has left unusable. If the handler has returned normally, its framework has no reason to stop. An exception proves less, since an error handler may shut the application down.
+   * Records the next call's begin for each producer that a fatal error has left unusable. If the
+   * handler has returned normally, its framework has no reason to stop. An exception proves less,
+   * since an error handler may shut the application down.
    */
   public void executionEnds(State state, boolean normally, Frame frame) {
     forgetOtherExecutions();

@@ -36,9 +36,8 @@ public record FatalError(
     return true;
   }
 
-  
-
-@Override public boolean isBroken() {
+  @Override
+  public boolean isBroken() {
     return true;
   }
 

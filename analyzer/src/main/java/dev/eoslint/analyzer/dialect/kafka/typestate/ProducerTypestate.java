@@ -124,9 +124,13 @@ public sealed interface ProducerTypestate extends Typestate
   record Closed(Optional<ProducerState.Caught> after, Optional<ScopeFact> discarded)
       implements ProducerTypestate {
     public static Closed normally() {
-      return new Closed(Optional.empty(), Optional.empty()); }
+      return new Closed(Optional.empty(), Optional.empty());
+    }
 
-@Override public boolean isUnusable() { return after.isPresent(); }
+    @Override
+    public boolean isUnusable() {
+      return after.isPresent();
+    }
 
     @Override
     public Typestate whenCaught(Handler handler) {

@@ -70,8 +70,10 @@ record TemplateGuards(SpringBeans beans) {
   }
 
   private static boolean isOnlyLogged(Site asked, TypeSymbol symbol) {
-return TreeWalk.find(Statement.class, symbol.declaration()).filter(each -> each.site().contains(asked)).anyMatch(each -> each instanceof Statement.If ? onlyLogs(each, symbol) : isLog(each));
-}
+    return TreeWalk.find(Statement.class, symbol.declaration())
+        .filter(each -> each.site().contains(asked))
+        .anyMatch(each -> each instanceof Statement.If ? onlyLogs(each, symbol) : isLog(each));
+  }
 
   private static boolean onlyLogs(Statement statement, TypeSymbol type) {
     if (statement instanceof Statement.If decision) {
