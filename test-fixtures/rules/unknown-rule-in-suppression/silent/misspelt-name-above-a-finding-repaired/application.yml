@@ -1,0 +1,5 @@
+spring:
+  kafka:
+    producer:
+      # eoslint:ignore[hardcoded-transactional-id] one instance
+      transaction-id-prefix: locks-
