@@ -22,7 +22,12 @@ if ! is_built; then
   printf 'Building the benchmarks; this happens once and after changes of their sources.\n' >&2
   rm -f "$jar"
   (cd "$home" && mvn --quiet --batch-mode --no-transfer-progress -Dquick -Dmaven.test.skip \
-    -pl verification/benchmarks package) >&2
+    -f verification/benchmarks/pom.xml package) >&2 || exit 2
 fi
+
+# In the C locale, Java cannot name a file with non-ASCII characters.
+case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in
+C | POSIX) { export LC_ALL=C.UTF-8; } 2>/dev/null ;;
+esac
 
 exec "$java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp "$jar:$target/lib/*" "$@"
