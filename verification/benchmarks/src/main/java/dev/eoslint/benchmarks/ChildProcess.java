@@ -1,6 +1,7 @@
 package dev.eoslint.benchmarks;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,10 +23,18 @@ public final class ChildProcess {
    * @param output what it wrote to standard output
    * @param errors what it wrote to standard error
    * @param wall the time from its start to its end
+   * @param cpu the processor time of all its threads, without that of its children
    * @param peakKibibytes the most memory that it held at once, in KiB, where the system tells
    */
   public record Outcome(
-      int exitCode, String output, String errors, Duration wall, OptionalLong peakKibibytes) {}
+      int exitCode,
+      String output,
+      String errors,
+      Duration wall,
+      Duration cpu,
+      OptionalLong peakKibibytes) {}
+
+  private record Usage(Duration cpu, OptionalLong peak) {}
 
   /**
    * Runs a program to its end.
@@ -48,28 +57,35 @@ public final class ChildProcess {
               .redirectError(errors.toFile());
       long start = System.nanoTime();
       Process process = builder.start();
-      OptionalLong peak = watch(process, start + patience.toNanos());
+      Usage usage = watch(process, start + patience.toNanos());
       Duration wall = Duration.ofNanos(System.nanoTime() - start);
       return new Outcome(
-          process.exitValue(), Files.readString(output), Files.readString(errors), wall, peak);
+          process.exitValue(), text(output), text(errors), wall, usage.cpu(), usage.peak());
     } finally {
       Files.deleteIfExists(output);
       Files.deleteIfExists(errors);
     }
   }
 
-  private static OptionalLong watch(Process process, long deadline) throws InterruptedException {
+  /** A program that is killed may stop in the middle of a character. */
+  private static String text(Path file) throws IOException {
+    return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+  }
+
+  private static Usage watch(Process process, long deadline) throws InterruptedException {
     Path status = Path.of("/proc", Long.toString(process.pid()), "status");
     OptionalLong peak = OptionalLong.empty();
+    Duration cpu = Duration.ZERO;
     try {
       while (!process.waitFor(SAMPLE_MILLISECONDS, TimeUnit.MILLISECONDS)) {
         OptionalLong sample = highWaterMark(status);
         peak = sample.isPresent() ? sample : peak;
+        cpu = process.info().totalCpuDuration().orElse(cpu);
         if (System.nanoTime() > deadline) {
           process.destroyForcibly();
         }
       }
-      return peak;
+      return new Usage(cpu, peak);
     } finally {
       process.destroy();
     }

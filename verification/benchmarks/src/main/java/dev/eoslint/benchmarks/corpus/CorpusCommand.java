@@ -1,6 +1,8 @@
 package dev.eoslint.benchmarks.corpus;
 
+import dev.eoslint.benchmarks.report.Checkout;
 import dev.eoslint.benchmarks.report.EoslintCommand;
+import dev.eoslint.benchmarks.report.Launcher;
 import dev.eoslint.benchmarks.report.ReportedFinding;
 import dev.eoslint.benchmarks.report.TreeRun;
 import java.io.IOException;
@@ -94,7 +96,7 @@ public final class CorpusCommand implements Callable<Integer> {
             .filter(label -> splits.isEmpty() || splits.contains(label.split()))
             .toList();
     EoslintCommand command =
-        new EoslintCommand(eoslint.toAbsolutePath(), options, Duration.ofSeconds(timeout));
+        new EoslintCommand(Launcher.uncached(eoslint), options, Duration.ofSeconds(timeout));
     Set<String> rules = command.rules();
     List<TreeRun> runs = lint(command, labels);
     Set<String> linted =
@@ -116,7 +118,7 @@ public final class CorpusCommand implements Callable<Integer> {
   }
 
   private Path tree(String repository) {
-    return trees.resolve(repository.replace('/', '+'));
+    return Checkout.in(trees, repository).root();
   }
 
   private List<TreeRun> lint(EoslintCommand command, List<Label> labels)

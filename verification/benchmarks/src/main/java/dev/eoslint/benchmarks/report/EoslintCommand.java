@@ -1,6 +1,5 @@
 package dev.eoslint.benchmarks.report;
 
-import dev.eoslint.benchmarks.ChildProcess;
 import dev.eoslint.benchmarks.ChildProcess.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,19 +24,18 @@ public final class EoslintCommand {
   /** A row of the table of rules in Markdown. */
   private static final Pattern RULE_ROW = Pattern.compile("(?m)^\\| \\[([a-z0-9-]+)]\\(");
 
-  private final Path program;
+  private final Launcher launcher;
   private final List<String> options;
   private final Duration patience;
 
   /**
    * Creates the command.
    *
-   * @param program the launcher
    * @param options more options for its {@code check} and {@code map}
    * @param patience how long one tree may take
    */
-  public EoslintCommand(Path program, List<String> options, Duration patience) {
-    this.program = program;
+  public EoslintCommand(Launcher launcher, List<String> options, Duration patience) {
+    this.launcher = launcher;
     this.options = List.copyOf(options);
     this.patience = patience;
   }
@@ -49,16 +47,14 @@ public final class EoslintCommand {
    * @throws IOException when it tells none
    */
   public Set<String> rules() throws IOException, InterruptedException {
-    Outcome outcome =
-        ChildProcess.run(
-            List.of(program.toString(), "rules", "--markdown"), Path.of(""), FOR_THE_BUILD);
+    Outcome outcome = launcher.run(List.of("rules", "--markdown"), Path.of(""), FOR_THE_BUILD);
     Set<String> rules = new TreeSet<>();
     Matcher rows = RULE_ROW.matcher(outcome.output());
     while (rows.find()) {
       rules.add(rows.group(1));
     }
     if (rules.isEmpty()) {
-      throw new IOException("'" + program + " rules' lists no rules. " + outcome.errors());
+      throw new IOException("'eoslint rules' lists no rules. " + outcome.errors());
     }
     return rules;
   }
@@ -72,22 +68,23 @@ public final class EoslintCommand {
    */
   public TreeRun lint(String repository, Path tree) throws IOException, InterruptedException {
     Outcome outcome = run("check", tree);
-    if (outcome.wall().compareTo(patience) >= 0) {
-      return failed(repository, outcome, "Killed after " + patience.toSeconds() + " seconds.");
-    }
-    if (!REPORTED.contains(outcome.exitCode())) {
-      return failed(repository, outcome, "No report. " + outcome.errors().strip());
-    }
     try {
+      requireReport(outcome, "findings");
       TreeReport report = TreeReport.parse(repository, outcome.output());
       for (ReportedFinding finding : report.findings()) {
-        if (!Files.exists(tree.resolve(finding.place().file()))) {
-          return failed(repository, outcome, "The tree lies in another project, which was linted.");
+        if (!finding.place().isInLibrary() && !Files.exists(tree.resolve(finding.place().file()))) {
+          throw new IOException("The tree lies in another project, which was linted.");
         }
       }
-      return new TreeRun(repository, outcome.wall(), outcome.exitCode(), report, "");
-    } catch (IOException malformed) {
-      return failed(repository, outcome, malformed.getMessage() + " " + outcome.errors().strip());
+      return new TreeRun(repository, outcome.wall(), outcome.cpu(), outcome.exitCode(), report, "");
+    } catch (IOException unusable) {
+      return new TreeRun(
+          repository,
+          outcome.wall(),
+          outcome.cpu(),
+          outcome.exitCode(),
+          TreeReport.NONE,
+          String.valueOf(unusable.getMessage()));
     }
   }
 
@@ -96,27 +93,29 @@ public final class EoslintCommand {
    *
    * @throws IOException when the command cannot be started or writes no map
    */
-  public List<MappedPipeline> map(Path tree) throws IOException, InterruptedException {
+  public MapReport map(Path tree) throws IOException, InterruptedException {
     Outcome outcome = run("map", tree);
-    if (!REPORTED.contains(outcome.exitCode())) {
-      throw new IOException("No map. " + outcome.errors().strip());
-    }
-    return MappedPipeline.parse(outcome.output());
+    requireReport(outcome, "pipelines");
+    return MapReport.parse(outcome.exitCode(), outcome.output());
   }
 
   private Outcome run(String subcommand, Path tree) throws IOException, InterruptedException {
-    // A reused result would falsify the time. Earlier releases do not know --no-cache.
-    List<String> command =
-        new ArrayList<>(
-            List.of("env", "EOSLINT_CACHE=off", program.toString(), subcommand, "--format=json"));
-    command.addAll(options);
-    command.add(".");
-    return ChildProcess.run(command, tree, patience);
+    List<String> arguments = new ArrayList<>(List.of(subcommand, "--format=json"));
+    arguments.addAll(options);
+    arguments.add(".");
+    return launcher.run(arguments, tree, patience);
   }
 
-  private static TreeRun failed(String repository, Outcome outcome, String why) {
-    Duration wall = outcome.wall();
-    TreeReport none = new TreeReport(0, 0, List.of(), List.of());
-    return new TreeRun(repository, wall, outcome.exitCode(), none, why);
+  private void requireReport(Outcome outcome, String list) throws IOException {
+    if (!REPORTED.contains(outcome.exitCode()) && outcome.wall().compareTo(patience) >= 0) {
+      throw new IOException("Killed after " + patience.toSeconds() + " seconds.");
+    }
+    if (!REPORTED.contains(outcome.exitCode()) || outcome.output().isBlank()) {
+      throw new IOException("No report. " + outcome.errors().strip());
+    }
+    if (!Json.hasList(outcome.output(), list)) {
+      throw new IOException(
+          "The report has no readable list of " + list + ". " + outcome.errors().strip());
+    }
   }
 }

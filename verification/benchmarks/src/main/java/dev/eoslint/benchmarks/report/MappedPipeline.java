@@ -1,9 +1,6 @@
 package dev.eoslint.benchmarks.report;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -13,19 +10,28 @@ import java.util.List;
  * @param consumes whether it reads records, as opposed to code that only sends
  * @param verdict the word of its verdict
  */
-public record MappedPipeline(String id, boolean consumes, String verdict) {
+public record MappedPipeline(
+    String id,
+    boolean consumes,
+    String verdict,
+    Place place,
+    List<Write> outputs,
+    List<Write> effects) {
 
-  static List<MappedPipeline> parse(String json) throws IOException {
-    JsonNode listed = new ObjectMapper().readTree(json).path("pipelines");
-    if (!listed.isArray()) {
-      throw new IOException("The map has no list of pipelines.");
-    }
-    List<MappedPipeline> pipelines = new ArrayList<>();
-    for (JsonNode node : listed) {
-      boolean consumes = !node.path("kind").asText().equals("producer");
-      pipelines.add(
-          new MappedPipeline(node.path("id").asText(), consumes, node.path("verdict").asText()));
-    }
-    return List.copyOf(pipelines);
+  /** An output or an effect, at the first of its places. */
+  public record Write(String id, String verdict, Place place) {}
+
+  static MappedPipeline of(JsonNode node) {
+    return new MappedPipeline(
+        node.path("id").asText(),
+        !node.path("kind").asText().equals("producer"),
+        node.path("verdict").asText(),
+        Json.place(node),
+        Json.list(node.path("outputs"), MappedPipeline::write),
+        Json.list(node.path("effects"), MappedPipeline::write));
+  }
+
+  private static Write write(JsonNode node) {
+    return new Write(node.path("id").asText(), node.path("verdict").asText(), Json.place(node));
   }
 }

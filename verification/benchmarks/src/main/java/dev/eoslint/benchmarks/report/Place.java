@@ -9,6 +9,15 @@ package dev.eoslint.benchmarks.report;
  */
 public record Place(String file, int firstLine, int lastLine) {
 
+  /** Returns the file and the first line. */
+  public String where() {
+    return file + ":" + firstLine;
+  }
+
+  boolean isInLibrary() {
+    return file.contains("!/");
+  }
+
   /** Returns how many lines away a line is: 0 inside, the largest number in another file. */
   public int distance(String otherFile, int line) {
     if (!file.equals(otherFile)) {

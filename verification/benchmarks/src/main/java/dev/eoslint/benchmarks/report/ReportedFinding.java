@@ -14,6 +14,7 @@ import java.util.List;
  * @param related the other places that the report shows with it
  * @param evidence its evidence class; empty if it has none
  * @param lowered whether it is an info that is a warning in strict mode
+ * @param folded the other findings that it stands for
  */
 public record ReportedFinding(
     String repository,
@@ -24,10 +25,12 @@ public record ReportedFinding(
     Place place,
     List<Place> related,
     String evidence,
-    boolean lowered) {
+    boolean lowered,
+    List<FoldedPlace> folded) {
 
   public ReportedFinding {
     related = List.copyOf(related);
+    folded = List.copyOf(folded);
   }
 
   /** Creates a finding without an evidence class. */
@@ -39,7 +42,7 @@ public record ReportedFinding(
       String message,
       Place place,
       List<Place> related) {
-    this(repository, rule, severity, confidence, message, place, related, "", false);
+    this(repository, rule, severity, confidence, message, place, related, "", false, List.of());
   }
 
   /** Returns whether it is an error or a warning in strict mode. */
@@ -49,6 +52,6 @@ public record ReportedFinding(
 
   /** Returns the file and the first line. */
   public String where() {
-    return place.file() + ":" + place.firstLine();
+    return place.where();
   }
 }

@@ -1,7 +1,6 @@
 package dev.eoslint.benchmarks.report;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,9 +12,16 @@ import java.util.List;
  * @param analyzedFiles how many files it has analysed
  * @param findings the findings in the order of the report
  * @param notAnalyzed what was not analysed, as messages with their place
+ * @param gaps the coverage gaps
  */
 public record TreeReport(
-    int javaFiles, int analyzedFiles, List<ReportedFinding> findings, List<String> notAnalyzed) {
+    int javaFiles,
+    int analyzedFiles,
+    List<ReportedFinding> findings,
+    List<String> notAnalyzed,
+    List<ReportedGap> gaps) {
+
+  static final TreeReport NONE = new TreeReport(0, 0, List.of(), List.of(), List.of());
 
   /** The version of the format that this class reads. */
   private static final int SCHEMA_VERSION = 1;
@@ -23,6 +29,7 @@ public record TreeReport(
   public TreeReport {
     findings = List.copyOf(findings);
     notAnalyzed = List.copyOf(notAnalyzed);
+    gaps = List.copyOf(gaps);
   }
 
   /**
@@ -32,7 +39,7 @@ public record TreeReport(
    * @throws IOException when the text is no such report
    */
   static TreeReport parse(String repository, String json) throws IOException {
-    JsonNode root = new ObjectMapper().readTree(json);
+    JsonNode root = Json.read(json);
     if (root.path("schemaVersion").asInt() != SCHEMA_VERSION) {
       throw new IOException("The report is not of version " + SCHEMA_VERSION + ".");
     }
@@ -41,9 +48,7 @@ public record TreeReport(
     List<String> notAnalyzed = new ArrayList<>();
     for (JsonNode node : root.path("diagnostics")) {
       if (node.path("level").asText().equals("incomplete")) {
-        Place place = place(node);
-        notAnalyzed.add(
-            place.file() + ":" + place.firstLine() + "  " + node.path("message").asText());
+        notAnalyzed.add(Json.place(node).where() + "  " + node.path("message").asText());
       }
     }
     JsonNode summary = root.path("summary");
@@ -51,30 +56,24 @@ public record TreeReport(
         summary.path("javaFiles").asInt(),
         summary.path("analyzedFiles").asInt(),
         findings,
-        notAnalyzed);
+        notAnalyzed,
+        Json.list(root.path("coverage").path("gaps"), ReportedGap::of));
   }
 
   private static ReportedFinding finding(String repository, JsonNode node) {
     List<Place> related = new ArrayList<>();
-    node.path("related").forEach(other -> related.add(place(other)));
-    node.path("path").forEach(call -> related.add(place(call)));
+    node.path("related").forEach(other -> related.add(Json.place(other)));
+    node.path("path").forEach(call -> related.add(Json.place(call)));
     return new ReportedFinding(
         repository,
         node.path("rule").asText(),
         node.path("severity").asText(),
         node.path("confidence").asText(),
         node.path("message").asText(),
-        place(node),
+        Json.place(node),
         related,
         node.path("evidence").asText(),
-        node.path("lowered").asBoolean());
-  }
-
-  private static Place place(JsonNode node) {
-    JsonNode location = node.path("location");
-    return new Place(
-        location.path("path").asText(),
-        location.path("startLine").asInt(),
-        location.path("endLine").asInt());
+        node.path("lowered").asBoolean(),
+        FoldedPlace.allOf(node));
   }
 }

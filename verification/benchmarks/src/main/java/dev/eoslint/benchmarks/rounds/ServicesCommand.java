@@ -1,7 +1,8 @@
 package dev.eoslint.benchmarks.rounds;
 
+import dev.eoslint.benchmarks.report.Checkout;
 import dev.eoslint.benchmarks.report.EoslintCommand;
-import dev.eoslint.benchmarks.report.TreeRun;
+import dev.eoslint.benchmarks.report.Launcher;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -100,18 +101,14 @@ public final class ServicesCommand implements Callable<Integer> {
 
   private void grade(Round round, String repository, Grades grades)
       throws IOException, InterruptedException {
-    Path tree = trees.resolve(repository.replace('/', '+')).toAbsolutePath();
-    if (!Files.isDirectory(tree)) {
-      throw new IOException("Check out " + round.commits().get(repository) + " as " + tree + ".");
-    }
-    Path classPath = Path.of(tree + ".classpath");
-    List<String> options =
-        Files.exists(classPath) ? List.of("--classpath=@" + classPath) : List.of();
-    EoslintCommand command = new EoslintCommand(eoslint.toAbsolutePath(), options, PATIENCE);
-    TreeRun run = command.lint(repository, tree);
-    if (run.failed()) {
-      throw new IOException(run.failure());
-    }
-    grades.add(round, repository, run.report().findings(), command.map(tree));
+    Checkout checkout = Checkout.in(trees, repository);
+    Path tree = checkout.require(round.commits().getOrDefault(repository, "it"));
+    EoslintCommand command =
+        new EoslintCommand(Launcher.uncached(eoslint), checkout.options(), PATIENCE);
+    grades.add(
+        round,
+        repository,
+        command.lint(repository, tree).orThrow().report().findings(),
+        command.map(tree).pipelines());
   }
 }

@@ -1,8 +1,9 @@
 package dev.eoslint.benchmarks.rounds;
 
+import dev.eoslint.benchmarks.report.Checkout;
 import dev.eoslint.benchmarks.report.EoslintCommand;
+import dev.eoslint.benchmarks.report.Launcher;
 import dev.eoslint.benchmarks.report.ReportedFinding;
-import dev.eoslint.benchmarks.report.TreeRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,12 +67,9 @@ public final class SwitchedCommand implements Callable<Integer> {
   }
 
   private List<ReportedFinding> lint(Row service) throws IOException, InterruptedException {
-    String name = service.text("repo").replace('/', '+');
-    Path tree = trees.resolve(name).toAbsolutePath().normalize();
-    Path copy = copies.resolve(name).toAbsolutePath();
-    if (!Files.isDirectory(tree)) {
-      throw new IOException("Check out " + service.text("commit") + " as " + tree + ".");
-    }
+    Checkout checkout = Checkout.in(trees, service.text("repo"));
+    Path tree = checkout.require(service.text("commit"));
+    Path copy = Checkout.in(copies, service.text("repo")).root();
     if (!Files.exists(copy)) {
       SwitchedCopy.write(
           tree,
@@ -80,16 +78,12 @@ public final class SwitchedCommand implements Callable<Integer> {
           copy);
     }
     List<String> options = new ArrayList<>(List.of("--min-severity=warning"));
-    if (Files.exists(Path.of(tree + ".classpath"))) {
-      options.add("--classpath=@" + tree + ".classpath");
-    }
-    TreeRun run =
-        new EoslintCommand(eoslint.toAbsolutePath(), options, Duration.ofMinutes(10))
-            .lint(service.text("repo"), copy);
-    if (run.failed()) {
-      throw new IOException(run.failure());
-    }
-    return run.report().findings();
+    options.addAll(checkout.options());
+    return new EoslintCommand(Launcher.uncached(eoslint), options, Duration.ofMinutes(10))
+        .lint(service.text("repo"), copy)
+        .orThrow()
+        .report()
+        .findings();
   }
 
   private List<Row> rowsOf(Row service, String file) throws IOException {

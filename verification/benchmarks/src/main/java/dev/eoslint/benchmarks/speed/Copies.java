@@ -3,13 +3,15 @@ package dev.eoslint.benchmarks.speed;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Copies and deletes trees. */
-final class Copies {
+public final class Copies {
 
   private Copies() {}
 
@@ -29,8 +31,20 @@ final class Copies {
     }
   }
 
+  /** Copies a tree with its symbolic links and the times of its files. */
+  public static void copyExactly(Path source, Path target) throws IOException {
+    for (Path path : paths(source)) {
+      Path copy = target.resolve(source.relativize(path));
+      if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+        Files.createDirectories(copy);
+      } else {
+        Files.copy(path, copy, LinkOption.NOFOLLOW_LINKS, StandardCopyOption.COPY_ATTRIBUTES);
+      }
+    }
+  }
+
   /** Deletes a folder with all that it holds. */
-  static void delete(Path folder) throws IOException {
+  public static void delete(Path folder) throws IOException {
     for (Path path : paths(folder).stream().sorted(Comparator.reverseOrder()).toList()) {
       Files.delete(path);
     }

@@ -1,5 +1,6 @@
 package dev.eoslint.benchmarks.speed;
 
+import dev.eoslint.benchmarks.report.Checkout;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -31,14 +32,11 @@ record PublicTree(String repository, String commit, String goal) {
 
   /** Returns its checkout among {@code trees}, if there is one. */
   Optional<Path> in(Path trees) {
-    return Optional.of(trees.resolve(folder())).filter(Files::isDirectory);
+    return Optional.of(Checkout.in(trees, repository).root()).filter(Files::isDirectory);
   }
 
   String howToGet() {
-    return "Check out %s at %s as %s to measure it.".formatted(repository, commit, folder());
-  }
-
-  private String folder() {
-    return repository.replace('/', '+');
+    return "Check out %s at %s as %s to measure it."
+        .formatted(repository, commit, Checkout.folderOf(repository));
   }
 }

@@ -13,7 +13,7 @@ import java.util.Map;
 /** Runs programs in turn, each time in a new process. */
 final class Race {
 
-  private static final Duration PATIENCE = Duration.ofMinutes(10);
+  static final Duration PATIENCE = Duration.ofMinutes(10);
   private static final double NANOSECONDS = 1e9;
 
   private Race() {}

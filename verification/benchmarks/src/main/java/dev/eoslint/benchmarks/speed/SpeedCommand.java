@@ -1,6 +1,8 @@
 package dev.eoslint.benchmarks.speed;
 
 import dev.eoslint.benchmarks.ChildProcess;
+import dev.eoslint.benchmarks.report.EoslintCommand;
+import dev.eoslint.benchmarks.report.Launcher;
 import dev.eoslint.benchmarks.speed.SpeedReport.Step;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -123,13 +125,11 @@ public final class SpeedCommand implements Callable<Integer> {
     if (pmd.isEmpty() || pmdRule.isEmpty()) {
       throw new IllegalArgumentException("--gate needs PMD.");
     }
+    // Not Launcher.uncached, which also does without the class-data archive that users have.
+    Launcher launcher = Launcher.of(List.of(eoslint.toAbsolutePath().toString()));
     new GateSweep(
-            eoslint(
-                SpeedReport.EOSLINT,
-                "check",
-                "--no-cache",
-                "--fail-on=never",
-                "--min-severity=warning"),
+            new EoslintCommand(
+                launcher, List.of("--no-cache", "--min-severity=warning"), Race.PATIENCE),
             Pmd.competitor(SpeedReport.PMD, pmd.get(), pmdRule.get(), "--no-cache"),
             out)
         .over(folder);

@@ -57,7 +57,8 @@ final class EvidenceGradesTest {
             new Place("A.java", 1, 1),
             List.of(),
             "buffer",
-            true),
+            true,
+            List.of()),
         judgment);
   }
 }
