@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 
 /** Maven modules with one package each, and the model that is read from them. */
 final class SampleMonorepo {
-  private static final KnownLibraries LIBRARIES = KnownLibraries.load();
 
   private final TreeOnDisk tree;
 
@@ -59,11 +58,11 @@ final class SampleMonorepo {
   /** Reads what the files below {@code folder} depend on, with further dialects. */
   ReadApplication read(String folder, Dialect... more) {
     SourceTree sources = tree.sources();
-    List<Dialect> dialects = new ArrayList<>(Dialects.builtIn(LIBRARIES::effects));
+    List<Dialect> dialects = new ArrayList<>(Dialects.builtIn(SampleReader.LIBRARIES::effects));
     dialects.addAll(List.of(more));
     return ApplicationReader.read(
         dialects,
-        LIBRARIES,
+        SampleReader.LIBRARIES,
         new Project(sources, BuildFiles.read(sources)),
         sources.files().stream().filter(file -> file.path().startsWith(folder)).toList(),
         SampleReader.options(Optional.empty()));

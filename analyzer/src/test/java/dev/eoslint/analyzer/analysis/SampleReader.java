@@ -15,15 +15,14 @@ import java.util.Optional;
 
 /** Reads all of a source tree, without jars, settings or a cache. */
 public final class SampleReader {
+  static final KnownLibraries LIBRARIES = KnownLibraries.load();
+
   private SampleReader() {}
 
   public static ReadApplication read(
-      KnownLibraries libraries,
-      SourceTree sources,
-      Optional<KafkaVersion> kafkaVersion,
-      List<DeclaredClient> clients) {
+      SourceTree sources, Optional<KafkaVersion> kafkaVersion, List<DeclaredClient> clients) {
     return ApplicationReader.read(
-        libraries,
+        LIBRARIES,
         new Project(sources, BuildFiles.read(sources)),
         sources.files(),
         options(kafkaVersion),

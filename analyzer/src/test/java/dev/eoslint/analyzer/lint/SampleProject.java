@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.lint;
 
-import dev.eoslint.analyzer.analysis.KnownLibraries;
 import dev.eoslint.analyzer.analysis.ReadApplication;
 import dev.eoslint.analyzer.analysis.ReadOptions;
 import dev.eoslint.analyzer.analysis.SampleReader;
@@ -114,8 +113,7 @@ public final class SampleProject {
       sources.mattering(FileKind.JAVA).forEach(frontend::parse);
       sources.files().stream().filter(SourceFile::matters).map(sources::text).forEach(texts::add);
       ReadApplication read =
-          SampleReader.read(
-              KnownLibraries.load(), sources, Optional.of(KafkaVersion.of(4, 0)), List.of());
+          SampleReader.read(sources, Optional.of(KafkaVersion.of(4, 0)), List.of());
       return new ReadApplication(
           read.application(),
           read.units(),

@@ -2,7 +2,6 @@ package dev.eoslint.analyzer.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.eoslint.analyzer.analysis.KnownLibraries;
 import dev.eoslint.analyzer.analysis.SampleReader;
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.KafkaApplication;
@@ -134,8 +133,7 @@ public record Sample(String members) {
         TreeOnDisk.in(folder)
             .with("pom.xml", POM)
             .with("src/main/java/com/acme/Orders.java", CLASS.formatted(members));
-    return SampleReader.read(KnownLibraries.load(), tree.sources(), Optional.empty(), List.of())
-        .application();
+    return SampleReader.read(tree.sources(), Optional.empty(), List.of()).application();
   }
 
   /** Returns the suspects on the marked line, without the plain calls. */

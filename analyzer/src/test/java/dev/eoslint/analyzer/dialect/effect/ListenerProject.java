@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.dialect.effect;
 
 import dev.eoslint.analyzer.analysis.ApplicationReader;
-import dev.eoslint.analyzer.analysis.KnownLibraries;
 import dev.eoslint.analyzer.analysis.SampleReader;
 import dev.eoslint.analyzer.dialect.effect.catalogue.DeclaredClient;
 import dev.eoslint.analyzer.model.Effect;
@@ -97,10 +96,7 @@ public final class ListenerProject {
         SourceTree.read(
             new SourceRequest(
                 folder, List.of(folder), List.of(), ApplicationReader.triggerWords(), false));
-    return SampleReader.read(KnownLibraries.load(), tree, Optional.empty(), clients)
-        .application()
-        .pipelines()
-        .stream()
+    return SampleReader.read(tree, Optional.empty(), clients).application().pipelines().stream()
         .map(Pipeline::effects)
         .flatMap(List::stream)
         .distinct()

@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.dialect.kafka;
 
-import dev.eoslint.analyzer.analysis.KnownLibraries;
 import dev.eoslint.analyzer.analysis.SampleReader;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.PollingFault;
@@ -62,9 +61,7 @@ public final class KafkaCode {
   private KafkaCode(Path folder, String source) {
     this.lines = source.lines().toList();
     TreeOnDisk tree = TreeOnDisk.in(folder).with(FILE, source);
-    this.application =
-        SampleReader.read(KnownLibraries.load(), tree.sources(), Optional.empty(), List.of())
-            .application();
+    this.application = SampleReader.read(tree.sources(), Optional.empty(), List.of()).application();
   }
 
   /** Returns a class with {@code members}, which can call {@code producer()} and so on. */

@@ -2,7 +2,6 @@ package dev.eoslint.analyzer.dialect.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.eoslint.analyzer.analysis.KnownLibraries;
 import dev.eoslint.analyzer.analysis.SampleReader;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Sending;
@@ -63,8 +62,7 @@ final class SendResultsTest {
   private KafkaApplication application(String members) {
     source = HEAD + members.indent(2) + "}\n";
     TreeOnDisk tree = TreeOnDisk.in(folder).with(FILE, source);
-    return SampleReader.read(KnownLibraries.load(), tree.sources(), Optional.empty(), List.of())
-        .application();
+    return SampleReader.read(tree.sources(), Optional.empty(), List.of()).application();
   }
 
   private Sending main(String statements) {

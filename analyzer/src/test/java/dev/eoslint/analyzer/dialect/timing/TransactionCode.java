@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.dialect.timing;
 
-import dev.eoslint.analyzer.analysis.KnownLibraries;
 import dev.eoslint.analyzer.analysis.SampleReader;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Wait;
@@ -53,8 +52,7 @@ final class TransactionCode {
     TreeOnDisk tree =
         TreeOnDisk.in(folder)
             .with("src/main/java/com/acme/Relay.java", SOURCE.formatted(statements.indent(4)));
-    return SampleReader.read(KnownLibraries.load(), tree.sources(), Optional.empty(), List.of())
-        .application();
+    return SampleReader.read(tree.sources(), Optional.empty(), List.of()).application();
   }
 
   /** Returns the waits in the transactions of {@code statements}, in short words. */

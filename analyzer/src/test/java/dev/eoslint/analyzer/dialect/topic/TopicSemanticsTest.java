@@ -2,7 +2,6 @@ package dev.eoslint.analyzer.dialect.topic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.eoslint.analyzer.analysis.KnownLibraries;
 import dev.eoslint.analyzer.analysis.SampleReader;
 import dev.eoslint.analyzer.model.CreatedTopic;
 import dev.eoslint.analyzer.model.KafkaApplication;
@@ -186,7 +185,6 @@ final class TopicSemanticsTest {
             .with(
                 "src/main/java/com/acme/" + name + ".java",
                 HEAD + "class " + name + " {\n" + members + "\n}\n");
-    return SampleReader.read(KnownLibraries.load(), tree.sources(), Optional.empty(), List.of())
-        .application();
+    return SampleReader.read(tree.sources(), Optional.empty(), List.of()).application();
   }
 }

@@ -2,7 +2,6 @@ package dev.eoslint.analyzer.infra.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.eoslint.analyzer.analysis.KnownLibraries;
 import dev.eoslint.analyzer.analysis.SampleReader;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.project.TreeOnDisk;
@@ -18,10 +17,7 @@ final class BrokerSettingsTest {
 
   private List<String> read(String path, String content) {
     return SampleReader.read(
-            KnownLibraries.load(),
-            TreeOnDisk.in(folder).with(path, content).sources(),
-            Optional.empty(),
-            List.of())
+            TreeOnDisk.in(folder).with(path, content).sources(), Optional.empty(), List.of())
         .application()
         .brokerSettings()
         .stream()
