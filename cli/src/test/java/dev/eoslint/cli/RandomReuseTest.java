@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** After each of many random edits, a run with the cache gives the bytes of a run without it. */
-@Tag("slow")
+@Tag("sweep")
 final class RandomReuseTest {
 
   private static final int STEPS =

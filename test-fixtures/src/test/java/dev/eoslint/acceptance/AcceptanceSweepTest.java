@@ -51,6 +51,7 @@ final class AcceptanceSweepTest {
   private int repeated;
 
   @Test
+  @Tag("sweep")
   void aFewFixturesHideNothing() throws Exception {
     sweep(1, 24);
   }
@@ -58,9 +59,7 @@ final class AcceptanceSweepTest {
   @Test
   @Tag("slow")
   void manyFixturesHideNothing() throws Exception {
-    sweep(
-        Long.getLong("acceptance.seed", 2),
-        Integer.getInteger("acceptance.count", Boolean.getBoolean("sweeps.all") ? 500 : 150));
+    sweep(Long.getLong("acceptance.seed", 2), Integer.getInteger("acceptance.count", 500));
   }
 
   private void sweep(long seed, int count) throws Exception {

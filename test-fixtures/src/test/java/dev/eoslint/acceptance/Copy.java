@@ -12,7 +12,7 @@ import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.source.SourceText;
-import dev.eoslint.rules.BuiltInRules;
+import dev.eoslint.fixtures.ShippedLinter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -33,7 +33,7 @@ final class Copy {
     CHANGED_SINCE
   }
 
-  private static final Linter LINTER = new Linter(BuiltInRules.ruleSet());
+  private static final Linter LINTER = ShippedLinter.INSTANCE;
 
   private final Path root;
   private final Checker checker;

@@ -9,7 +9,7 @@ import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.analyzer.lint.ProjectFolders;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.Severity;
-import dev.eoslint.rules.BuiltInRules;
+import dev.eoslint.fixtures.ShippedLinter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The examples of the guide do what it says. Each diff is a fix of its page's correct service. */
 final class GuideExamplesTest {
 
-  private final Linter linter = new Linter(BuiltInRules.ruleSet());
+  private final Linter linter = ShippedLinter.INSTANCE;
 
   @TempDir private Path root;
 

@@ -7,10 +7,10 @@ import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.analyzer.lint.ProjectFolders;
 import dev.eoslint.fixtures.Repository;
+import dev.eoslint.fixtures.ShippedLinter;
 import dev.eoslint.reports.ConsoleReport;
 import dev.eoslint.reports.ConsoleStyle;
 import dev.eoslint.reports.WrappingStream;
-import dev.eoslint.rules.BuiltInRules;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -35,7 +35,7 @@ final class PrintedFindingsTest {
   }
 
   private static List<String> printedFindings() throws Exception {
-    Linter linter = new Linter(BuiltInRules.ruleSet());
+    Linter linter = ShippedLinter.INSTANCE;
     List<Path> sample = List.of(Repository.applications().resolve("orders"));
     ProjectFolders folders = ProjectFolders.of(sample);
     LintResult result =

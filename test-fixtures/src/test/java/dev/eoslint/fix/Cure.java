@@ -2,6 +2,7 @@ package dev.eoslint.fix;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.eoslint.fixtures.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,9 +54,13 @@ record Cure(
     return ((List<?>) list).stream().map(each -> (Map<?, ?>) each);
   }
 
+  Path original() {
+    return Repository.ruleFixtures().resolve(Path.of(rule, "fires", fixture)).normalize();
+  }
+
   /** The copy keeps the fixture's name, which can match a module to a deployment. */
   FixProject copyFixtureInto(Path folder) throws IOException {
-    Path original = Path.of("rules", rule, "fires", fixture).normalize();
+    Path original = original();
     FixProject copy = new FixProject(folder.resolve(original.getFileName()));
     for (Path file : filesIn(original)) {
       copy.write(file.toString(), Files.readString(original.resolve(file)));

@@ -2,16 +2,17 @@ package dev.eoslint.fix;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.SettingsException;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.fixtures.FixtureResult;
+import dev.eoslint.fixtures.Sample;
+import dev.eoslint.fixtures.UnchangedFixture;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,18 +22,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Following the advice of a finding that fails a build removes it, and only a real cure does. */
-@Tag("slow")
+@Tag("sweep")
 @Execution(ExecutionMode.CONCURRENT)
 final class CuresTest {
   private static final Path CURES = Path.of("cures");
 
   static List<Cure> cures() throws IOException {
-    Pattern selected = Pattern.compile(System.getProperty("fixtures", ""));
     List<Cure> cures = new ArrayList<>();
     for (Path file : Cure.filesIn(CURES)) {
       cures.addAll(Cure.readAll(CURES.resolve(file)));
     }
-    cures.removeIf(cure -> !selected.matcher(cure.toString()).find());
+    cures.removeIf(cure -> !Sample.CURRENT.takesOneIn(4, cure.toString()));
     return cures;
   }
 
@@ -41,7 +41,8 @@ final class CuresTest {
   void onlyARealCureRemovesTheFinding(Cure cure, @TempDir Path folder)
       throws IOException, SettingsException {
     FixProject project = cure.copyFixtureInto(folder);
-    List<Finding> before = failingIn(project);
+    List<Finding> before =
+        failingIn(new UnchangedFixture(cure.original(), project.settings()).result());
     assertThat(before)
         .filteredOn(it -> it.rule().equals(cure.rule()))
         .extracting(Finding::fix)
@@ -56,7 +57,7 @@ final class CuresTest {
     cure.applyTo(project);
 
     List<String> left =
-        failingIn(project).stream()
+        failingIn(FixtureResult.of(project.result())).stream()
             .filter(it -> !others.contains(it.rule()))
             .map(it -> it.rule() + ": " + it.message() + " " + it.fix())
             .toList();
@@ -67,8 +68,7 @@ final class CuresTest {
     }
   }
 
-  private static List<Finding> failingIn(FixProject project) throws SettingsException {
-    LintResult result = project.result();
+  private static List<Finding> failingIn(FixtureResult result) {
     assertThat(result.failures()).as("files that do not parse").isEmpty();
     return result.findings().stream().filter(it -> it.severity() != Severity.INFO).toList();
   }

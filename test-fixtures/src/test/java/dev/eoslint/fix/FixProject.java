@@ -14,7 +14,7 @@ import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.analyzer.source.Progress;
 import dev.eoslint.fixtures.CompleteLinter;
-import dev.eoslint.rules.BuiltInRules;
+import dev.eoslint.fixtures.ShippedLinter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +41,7 @@ record FixProject(Path root) {
       WITHOUT_ISOLATION + "in.put(\"isolation.level\", \"read_committed\");\n";
 
   private static final CompleteLinter LINTER = new CompleteLinter();
-  private static final Linter SHIPPED = new Linter(BuiltInRules.ruleSet());
+  private static final Linter SHIPPED = ShippedLinter.INSTANCE;
 
   /**
    * Writes a pipeline of kafka-clients.
@@ -143,7 +143,11 @@ record FixProject(Path root) {
 
   /** Lints with the project's settings file, or with the defaults if it has none. */
   LintResult result() throws SettingsException {
-    return resultWith(SettingsFile.readIn(root, SHIPPED.catalogue()));
+    return resultWith(settings());
+  }
+
+  LintSettings settings() throws SettingsException {
+    return SettingsFile.readIn(root, SHIPPED.catalogue());
   }
 
   private LintResult resultWith(LintSettings settings) {

@@ -7,11 +7,10 @@ import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSession;
 import dev.eoslint.analyzer.lint.LintSettings;
-import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.analyzer.lint.SettingsException;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.source.Progress;
-import dev.eoslint.rules.BuiltInRules;
+import dev.eoslint.fixtures.ShippedLinter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
@@ -133,7 +132,7 @@ final class JarsTest {
 
   @Test
   void aSessionKeepsWhatItHasReadUntilTheJarChanges() throws IOException {
-    LintSession session = new Linter(BuiltInRules.ruleSet()).openSession();
+    LintSession session = ShippedLinter.INSTANCE.openSession();
     LintRequest request =
         new LintRequest(
             service,

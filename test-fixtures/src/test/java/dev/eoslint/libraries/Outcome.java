@@ -7,14 +7,14 @@ import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.analyzer.lint.SettingsException;
 import dev.eoslint.analyzer.lint.SettingsFile;
-import dev.eoslint.rules.BuiltInRules;
+import dev.eoslint.fixtures.ShippedLinter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** What a run says, apart from places. */
 record Outcome(List<String> findings, List<String> verdicts) {
-  private static final Linter LINTER = new Linter(BuiltInRules.ruleSet());
+  private static final Linter LINTER = ShippedLinter.INSTANCE;
 
   static Outcome of(LintResult result) {
     return new Outcome(

@@ -6,10 +6,13 @@ import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.guarantee.Guarantee;
 import dev.eoslint.analyzer.model.guarantee.PipelineVerdict;
+import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.RelatedSite;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.fixtures.CompleteLinter;
+import dev.eoslint.fixtures.FixtureResult;
 import dev.eoslint.fixtures.Repository;
+import dev.eoslint.fixtures.Sample;
 import dev.eoslint.fixtures.StrongVerdicts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -84,7 +87,7 @@ final class MutationTest {
   @TempDir private Path folder;
 
   @TestFactory
-  @Tag("slow")
+  @Tag("sweep")
   Stream<DynamicNode> applications() {
     return Catalogue.all().entrySet().stream()
         .map(entry -> DynamicContainer.dynamicContainer(entry.getKey(), tests(entry)));
@@ -136,13 +139,8 @@ final class MutationTest {
     return Stream.concat(
         Stream.of(DynamicTest.dynamicTest("unchanged", () -> assertSilent(application))),
         entry.getValue().stream()
-            .filter(MutationTest::isSampled)
+            .filter(mutation -> Sample.CURRENT.takesOneIn(6, application + ": " + mutation.name()))
             .map(mutation -> test(application, mutation)));
-  }
-
-  /** Each one analyzes a whole application, so only {@code -Dsweeps.all} tries them all. */
-  private static boolean isSampled(Mutation mutation) {
-    return Boolean.getBoolean("sweeps.all") || mutation.name().hashCode() % 2 == 0;
   }
 
   private DynamicTest test(String application, Mutation mutation) {
@@ -156,11 +154,12 @@ final class MutationTest {
                 DynamicTest.dynamicTest(mutation.name(), () -> assertFound(application, mutation)));
   }
 
-  private void assertSilent(String application) throws IOException {
-    LintResult result = lint(copy(application));
+  private void assertSilent(String application) {
+    FixtureResult result = linter.unchanged(Repository.applications().resolve(application));
 
+    assertThat(result.failures()).isEmpty();
     assertThat(result.findings())
-        .as(describe(result))
+        .as(describe(result.findings()))
         .hasSize(SENDER_INFOS.getOrDefault(application, 0))
         .allMatch(each -> each.rule().equals("unchecked-send") && each.severity() == Severity.INFO);
   }
@@ -172,7 +171,11 @@ final class MutationTest {
     assertThat(result.findings())
         .as(
             "'%s' makes %s speak of %s in %s; found: %s",
-            mutation.name(), mutation.rule(), mutation.line(), mutation.file(), describe(result))
+            mutation.name(),
+            mutation.rule(),
+            mutation.line(),
+            mutation.file(),
+            describe(result.findings()))
         .anyMatch(finding -> mutated.isFoundBy(finding, mutation));
     boolean warns =
         result.findings().stream()
@@ -236,8 +239,8 @@ final class MutationTest {
     return result;
   }
 
-  private static String describe(LintResult result) {
-    return result.findings().stream()
+  private static String describe(List<Finding> findings) {
+    return findings.stream()
         .map(finding -> "%s [%s] %s".formatted(finding.site(), finding.rule(), finding.message()))
         .toList()
         .toString();

@@ -21,6 +21,7 @@ final class CombinedRewritesTest {
   private Path folder;
 
   @Test
+  @Tag("sweep")
   void eachRefactoringAppliesAndKeepsTheFindings() throws IOException {
     List<Rewrite> all = Rewrite.refactorings();
 

@@ -5,13 +5,14 @@ import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.fixtures.FixtureResult;
 import dev.eoslint.fixtures.Repository;
-import dev.eoslint.rules.BuiltInRules;
+import dev.eoslint.fixtures.ShippedLinter;
+import dev.eoslint.fixtures.UnchangedFixture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,8 +64,7 @@ final class CombinedTrials {
 
   private static final int MOST_REWRITES = 5;
 
-  private final Linter linter = new Linter(BuiltInRules.ruleSet());
-  private final Map<Path, List<String>> originals = new HashMap<>();
+  private final Linter linter = ShippedLinter.INSTANCE;
   private final List<Rewrite> rewrites;
   private final Path folder;
 
@@ -105,15 +105,12 @@ final class CombinedTrials {
       return Optional.empty();
     }
     boolean strict = round % 2 == 0;
-    Path unchanged =
-        folder.resolve(strict ? "original-strict" : "original").resolve(nameOf(project));
-    if (!originals.containsKey(unchanged)) {
-      originals.put(unchanged, findings(original, unchanged, strict));
-    }
+    UnchangedFixture unchanged =
+        new UnchangedFixture(project, LintSettings.defaults().withStrict(strict));
     // Fewer steps show the cause better, so a failure ends at the first step that makes it.
-    Trial whole = compare(original, unchanged, steps, strict, number);
+    Trial whole = compare(original, unchanged, steps, number);
     for (int count = 1; whole.differs() && count < steps.size(); count++) {
-      Trial part = compare(original, unchanged, steps.subList(0, count), strict, number);
+      Trial part = compare(original, unchanged, steps.subList(0, count), number);
       if (part.differs()) {
         return Optional.of(part);
       }
@@ -145,26 +142,25 @@ final class CombinedTrials {
   }
 
   private Trial compare(
-      Fixture original, Path unchanged, List<Trial.Step> steps, boolean strict, int number)
+      Fixture original, UnchangedFixture unchanged, List<Trial.Step> steps, int number)
       throws IOException {
     Fixture rewritten = original;
     for (Trial.Step step : steps) {
       rewritten = rewritten.with(step.change());
     }
-    String name = "%d-steps%s".formatted(steps.size(), strict ? "-strict" : "");
+    String name =
+        "%d-steps%s".formatted(steps.size(), unchanged.settings().strict() ? "-strict" : "");
     Path copy = folder.resolve(Integer.toString(number)).resolve(name).resolve(original.name());
-    return Trial.of(steps, originals.get(unchanged), findings(rewritten, copy, strict), copy);
+    rewritten.write(copy);
+    LintResult result = linter.lint(new LintRequest(copy, List.of(copy), unchanged.settings()));
+    return Trial.of(steps, findings(unchanged.result()), findings(FixtureResult.of(result)), copy);
   }
 
   /**
    * Lists each place of a finding of the tested rules, and of any other that fails the build. Code
    * moves between files, so a place is known only by its rule and its severity.
    */
-  private List<String> findings(Fixture fixture, Path root, boolean strict) throws IOException {
-    fixture.write(root);
-    LintResult result =
-        linter.lint(
-            new LintRequest(root, List.of(root), LintSettings.defaults().withStrict(strict)));
+  private static List<String> findings(FixtureResult result) {
     return Stream.concat(
             result.findings().stream()
                 .flatMap(finding -> finding.unfolded().stream())

@@ -22,6 +22,7 @@ final class RewriteTest {
   private Path folder;
 
   @Test
+  @Tag("sweep")
   void eachRewriteAppliesAndKeepsTheResult() throws IOException {
     List<Trial> trials = new Trials(folder).run(1, IntStream.range(0, Rewrite.all().size()));
 
@@ -38,7 +39,7 @@ final class RewriteTest {
   }
 
   /** Each of these needs a mechanism of the engine that a random batch seldom meets. */
-  @Tag("slow")
+  @Tag("sweep")
   @ParameterizedTest
   @CsvSource({
     "interface in the file of its bean, recover-returns-false-bad, 16",

@@ -1,11 +1,12 @@
 package dev.eoslint.rewrite;
 
 import dev.eoslint.analyzer.lint.LintRequest;
-import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.Linter;
+import dev.eoslint.fixtures.FixtureResult;
 import dev.eoslint.fixtures.Repository;
-import dev.eoslint.rules.BuiltInRules;
+import dev.eoslint.fixtures.ShippedLinter;
+import dev.eoslint.fixtures.UnchangedFixture;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,9 +25,10 @@ final class Trials {
   /** Trials in a row prefer the same fixture, which is then linted unchanged only once. */
   private static final int TRIALS_PER_FIXTURE = 6;
 
-  private final Linter linter = new Linter(BuiltInRules.ruleSet());
+  private static final LintSettings STRICT = LintSettings.defaults().withStrict(true);
+
+  private final Linter linter = ShippedLinter.INSTANCE;
   private final Map<String, Fixture> fixtures = new HashMap<>();
-  private final Map<String, LintResult> originals = new HashMap<>();
   private final Path folder;
 
   Trials(Path folder) {
@@ -68,10 +70,7 @@ final class Trials {
     if (possible.isEmpty()) {
       return Optional.empty();
     }
-    if (!originals.containsKey(name)) {
-      originals.put(name, lint(fixture, folder.resolve("original").resolve(name)));
-    }
-    LintResult original = originals.get(name);
+    FixtureResult original = new UnchangedFixture(Repository.deliveryCase(name), STRICT).result();
     List<Change> changes = possible.stream().filter(change -> isRun(change, original)).toList();
     if (changes.isEmpty()) {
       return Optional.empty();
@@ -87,8 +86,8 @@ final class Trials {
     return new SplittableRandom(new SplittableRandom(seed).nextLong() + value).nextLong();
   }
 
-  private static boolean isRun(Change change, LintResult result) {
-    return result.guarantees().map().pipelines().stream()
+  private static boolean isRun(Change change, FixtureResult result) {
+    return result.pipelines().stream()
         .flatMap(pipeline -> pipeline.extent().stream())
         .anyMatch(
             part ->
@@ -97,17 +96,16 @@ final class Trials {
                     && change.line() <= part.endLine());
   }
 
-  private LintResult lint(Fixture fixture, Path root) throws IOException {
+  private FixtureResult lint(Fixture fixture, Path root) throws IOException {
     fixture.write(root);
-    return linter.lint(
-        new LintRequest(root, List.of(root), LintSettings.defaults().withStrict(true)));
+    return FixtureResult.of(linter.lint(new LintRequest(root, List.of(root), STRICT)));
   }
 
   /**
    * Lines move and methods are added, so a finding is known by its file and a pipeline by its
    * class.
    */
-  private static List<String> summary(LintResult result) {
+  private static List<String> summary(FixtureResult result) {
     return Stream.of(
             result.findings().stream()
                 .map(
@@ -117,7 +115,7 @@ final class Trials {
                                 finding.severity(),
                                 finding.rule(),
                                 Path.of(finding.site().file()).getFileName())),
-            result.guarantees().map().pipelines().stream()
+            result.pipelines().stream()
                 .map(
                     pipeline ->
                         pipeline.name().replaceFirst("\\.\\w+$", "")

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Run it longer with {@code -Dedits=2000}, and on other edits with {@code -Dseed=7}. */
-@Tag("slow")
+@Tag("sweep")
 class RandomEditsTest {
 
   private static final int EDITS = Integer.getInteger("edits", 80);
