@@ -28,11 +28,6 @@
     <module>maven-plugin</module>
     <module>drills</module>
     <module>test-fixtures</module>
-    <module>verification/benchmarks</module>
-    <module>verification/broker-proofs</module>
-    <module>verification/differential</module>
-    <module>verification/key-table</module>
-    <module>verification/oracle</module>
   </modules>
 
   <properties>
@@ -40,8 +35,8 @@
     <error-prone.flags>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-sources/.* -Xep:ImmutableEnumChecker:OFF -Xep:StringSplitter:OFF -Xep:StringConcatToTextBlock:OFF -XepOpt:NullAway:AnnotatedPackages=dev.eoslint -XepOpt:NullAway:CheckOptionalEmptiness=false ${error-prone.flags.of-module}</error-prone.flags>
     <!-- What a module adds to them. -->
     <error-prone.flags.of-module/>
-    <!-- The JUnit tags that Surefire leaves out. -->
-    <excludedGroups>slow</excludedGroups>
+    <!-- The JUnit tags that Surefire leaves out. `.ci/run` takes a sample of each sweep, and its suites run the rest. -->
+    <excludedGroups>slow,sweep</excludedGroups>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -561,19 +556,6 @@
       <build>
         <plugins>
           <plugin>
-            <groupId>com.diffplug.spotless</groupId>
-            <artifactId>spotless-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>format</id>
-                <goals>
-                  <goal>check</goal>
-                </goals>
-                <phase>verify</phase>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
@@ -621,7 +603,7 @@
       <id>error-prone</id>
       <activation>
         <property>
-          <name>full</name>
+          <name>error-prone</name>
         </property>
       </activation>
       <build>
@@ -671,7 +653,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- What CI adds to `mvn verify`. The same property activates 'error-prone' and the nested builds of the Maven plugin. -->
+    <!-- Adds the slow tests and the sweeps. The same property activates the nested builds of the Maven plugin. -->
     <profile>
       <id>full</id>
       <activation>
@@ -682,35 +664,6 @@
       <properties>
         <excludedGroups/>
       </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-clean-plugin</artifactId>
-            <executions>
-              <!-- Classes of an earlier build would be up to date, and so escape Error Prone. -->
-              <execution>
-                <id>unchecked-classes</id>
-                <goals>
-                  <goal>clean</goal>
-                </goals>
-                <phase>initialize</phase>
-                <configuration>
-                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
-                  <filesets>
-                    <fileset>
-                      <directory>${project.build.outputDirectory}</directory>
-                    </fileset>
-                    <fileset>
-                      <directory>${project.build.testOutputDirectory}</directory>
-                    </fileset>
-                  </filesets>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
     <!-- A test that `-Dtest` names runs even if it is slow. -->
     <profile>
@@ -724,14 +677,19 @@
         <excludedGroups/>
       </properties>
     </profile>
-    <!-- Proofs that need the real frameworks and libraries. CI includes them. -->
+    <!-- The proofs, generators and benchmarks, none of which is shipped. -->
     <profile>
-      <id>framework-proofs</id>
+      <id>verification</id>
       <modules>
+        <module>verification/benchmarks</module>
+        <module>verification/broker-proofs</module>
+        <module>verification/differential</module>
         <module>verification/drill-proofs</module>
         <module>verification/effect-tables</module>
         <module>verification/framework-proofs</module>
+        <module>verification/key-table</module>
         <module>verification/kotlin-proofs</module>
+        <module>verification/oracle</module>
         <module>verification/spring-proofs</module>
       </modules>
     </profile>

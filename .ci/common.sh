@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2034
-# Shared by the scripts that try eoslint from outside, as its users get it.
+# Shared by all scripts: a scratch folder, assertions, and the tools.
 set -euo pipefail
 
 home=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
@@ -7,24 +7,10 @@ home=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 scratch=$(mktemp -d)
 trap 'stop_gradle; stop_gpg; stop_wine; rm -rf "$scratch"' EXIT
 readonly home scratch
-# The values of the trial release. The domain is reserved for examples, and the name needs escaping in XML and JSON.
-readonly version=9.8.7 url=https://example.org/eoslint
-readonly maintainer_name='Example "R&D" <Zürich>' maintainer_email=release@example.org
-readonly release=$home/target/ci/release
-# What the scripts share besides the release: the checkout that it was made from, its unpacked zip, and downloads.
-readonly trials=$home/target/ci/trials
-readonly installed=$trials/eoslint
-readonly maven_versions=(3.8.1 3.9.16 4.0.0-rc-4)
 readonly output=$scratch/output
-readonly finding=auto-commit-in-transactional-loop
-# Sources whose only warning needs strict mode.
-readonly lowered=$home/maven-plugin/src/it/strict/src
-# Every Java process here is too short for the optimizing compiler to pay off. Several hundred of them load the
-# same classes, so only .ci/distribution has those verified.
-export JAVA_TOOL_OPTIONS="${JAVA_TOOL_OPTIONS:-} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m \
--XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote"
-# No script reuses the results of another, or leaves any in the home folder.
-export EOSLINT_CACHE=${EOSLINT_CACHE:-$scratch/cache}
+# Where .ci/build leaves the product: as users get it, and in a local repository for Maven's later runs.
+# That repository is this checkout's own, so no other build can replace its snapshots.
+readonly built_packages=$home/target/ci/packages local_repository=$home/target/ci/maven
 
 fail() {
   printf 'FAILED: %s\n' "$1" >&2
@@ -66,15 +52,19 @@ await() {
   contains "$1" "$2"
 }
 
+# from_conda FOLDER FILE ARGUMENT...: installs packages of conda-forge into target/ci/FOLDER, unless it has the file.
+from_conda() {
+  local prefix=$home/target/ci/$1
+  [[ ! -e $prefix/$2 ]] || return 0
+  command -v micromamba >/dev/null || fail "'micromamba' is not on the PATH, and is needed to install $1"
+  expect 0 micromamba create --yes --prefix "$prefix" --override-channels --channel conda-forge "${@:3}"
+}
+
 # require PROGRAM PACKAGE: takes the program from the PATH, or else from conda-forge.
 require() {
-  local prefix=$home/target/ci/$1
   command -v "$1" >/dev/null && return
-  if [[ ! -x $prefix/bin/$1 ]]; then
-    command -v micromamba >/dev/null || fail "neither '$1' nor 'micromamba' is on the PATH"
-    expect 0 micromamba create --yes --prefix "$prefix" --override-channels --channel conda-forge "$2"
-  fi
-  PATH=$PATH:$prefix/bin
+  from_conda "$1" "bin/$1" "$2"
+  PATH=$PATH:$home/target/ci/$1/bin
 }
 
 # require_from_debian PROGRAM PACKAGE...
@@ -87,31 +77,41 @@ require_from_debian() {
   expect 0 "${as_root[@]}" env DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends "${@:2}"
 }
 
-require_release() {
-  [[ -d $installed ]] || fail 'there is no release: run .ci/distribution first'
+# maven_here ARGUMENT...: runs Maven on this checkout.
+maven_here() (
+  cd "$home"
+  mvn --batch-mode --no-transfer-progress "-Dmaven.repo.local=$local_repository" -Pverification "$@"
+)
+
+# test_modules MODULES ARGUMENT...: runs all their tests, also the slow ones, on the built product.
+test_modules() {
+  "$home/.ci/build"
+  maven_here -Dquick -Dfull -DfailIfNoTests --fail-at-end --projects "$@" test
 }
 
-# require_maven VERSION: unpacks it to $trials/apache-maven-VERSION.
+# The proofs of other modules use the broker of verification/broker-proofs.
+require_broker() {
+  "$home/.ci/build"
+  expect 0 maven_here -Dquick -DskipTests --projects verification/broker-proofs install
+}
+
+# require_maven VERSION: unpacks it to $scratch/apache-maven-VERSION.
 require_maven() {
-  [[ ! -x $trials/apache-maven-$1/bin/mvn ]] || return 0
-  expect 0 mvn --batch-mode --non-recursive --file "$trials/checkout/pom.xml" dependency:copy \
+  [[ ! -x $scratch/apache-maven-$1/bin/mvn ]] || return 0
+  expect 0 maven_here --non-recursive dependency:copy \
     "-Dartifact=org.apache.maven:apache-maven:$1:tar.gz:bin" "-DoutputDirectory=$scratch"
-  tar -C "$trials" -xzf "$scratch/apache-maven-$1-bin.tar.gz"
+  tar -C "$scratch" -xzf "$scratch/apache-maven-$1-bin.tar.gz"
 }
 
 # use_gradle MAJOR: makes 'gradle' run this release from conda-forge, on our JDK and with a home of its own.
 use_gradle() {
   stop_gradle
   gradle_home=$home/target/ci/gradle-$1
-  if [[ ! -x $gradle_home/bin/gradle ]]; then
-    command -v micromamba >/dev/null || fail "'micromamba' is not on the PATH"
-    expect 0 micromamba create --yes --prefix "$gradle_home" --override-channels --channel conda-forge \
-      --no-deps "gradle=$1"
-  fi
+  from_conda "gradle-$1" bin/gradle --no-deps "gradle=$1"
 }
 
 gradle() {
-  "$gradle_home/bin/gradle" --gradle-user-home "$trials/gradle-home" --console=plain "$@"
+  "$gradle_home/bin/gradle" --gradle-user-home "$scratch/gradle-home" --console=plain "$@"
 }
 
 stop_gradle() {
@@ -124,14 +124,6 @@ stop_gpg() {
 
 stop_wine() {
   [[ ! -d $scratch/wine ]] || WINEPREFIX=$scratch/wine wineserver --kill || true
-}
-
-# run_neovim SCRIPT: runs a test of editors/neovim with the launcher and the setup from the zip.
-run_neovim() {
-  require nvim nvim=0.12
-  PATH=$installed/bin:$PATH EOSLINT_LUA=$installed/editors/neovim/eoslint.lua EOSLINT_CACHE=off \
-    TEST_SCRIPT=$home/editors/neovim/$1 XDG_CACHE_HOME=$scratch XDG_STATE_HOME=$scratch \
-    expect 0 nvim --headless -n -i NONE -u NONE -c 'lua dofile(vim.env.TEST_SCRIPT)' -c cquit
 }
 
 # equals WHAT ACTUAL EXPECTED
@@ -148,12 +140,4 @@ lacks() {
 commit() {
   git add --all
   git -c user.name=CI -c user.email=ci@example.com -c commit.gpgsign=false commit --quiet --message "$1"
-}
-
-# enter_sample NAME: changes to a new Git repository that holds a sample application.
-enter_sample() {
-  cd "$(mktemp -d "$scratch/$1 XXXXXX")"
-  cp -R "$home/test-fixtures/applications/$1/." .
-  git init --quiet
-  commit 'Add the application'
 }

@@ -1,5 +1,5 @@
 -- Edits the compiled Kotlin projects, in the current folder, with the setup that EOSLINT_LUA names.
--- .ci/kotlin runs it in a headless Neovim.
+-- .ci/run kotlin runs it in a headless Neovim.
 local PATIENCE_MS = 120000
 local FILE = 'plain/src/main/kotlin/com/cellarbook/plain/LabelForwarder.kt'
 

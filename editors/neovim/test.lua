@@ -1,5 +1,5 @@
 -- Edits the sample application 'orders', in the current folder, with the setup that EOSLINT_LUA names.
--- .ci/editors runs it in a headless Neovim.
+-- .ci/run editors runs it in a headless Neovim.
 local PATIENCE_MS = 120000
 local AUTO_COMMIT = 'auto-commit-in-transactional-loop'
 local SHARED_ID = 'fixed-transactional-id-with-replicas'

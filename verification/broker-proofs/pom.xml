@@ -106,6 +106,18 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <!-- Shares the broker with the other proofs. -->
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <argLine>-Dfile.encoding=UTF-8 -Dproofs.jvm=${surefire.forkNumber} ${tests.jvm-options}</argLine>
@@ -118,18 +130,6 @@
   </build>
 
   <profiles>
-    <!-- All proofs, without the rest of `-Dfull`. -->
-    <profile>
-      <id>all-proofs</id>
-      <activation>
-        <property>
-          <name>proofs.all</name>
-        </property>
-      </activation>
-      <properties>
-        <excludedGroups/>
-      </properties>
-    </profile>
     <!-- The proofs mostly wait, so two JVMs share them. An update writes shared files, and keeps to one. -->
     <profile>
       <id>two-jvms</id>
@@ -141,25 +141,6 @@
       <properties>
         <forkCount>2</forkCount>
       </properties>
-    </profile>
-    <!-- Shares the broker with the proofs of frameworks. -->
-    <profile>
-      <id>framework-proofs</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-jar-plugin</artifactId>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>test-jar</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
   </profiles>
 </project>

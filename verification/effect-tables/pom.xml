@@ -17,6 +17,8 @@
   <properties>
     <effect-tables.libraries>${project.build.directory}/libraries</effect-tables.libraries>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- The test is slow, and other builds only compile it. -->
+    <mdep.skip>true</mdep.skip>
   </properties>
 
   <dependencies>
@@ -786,4 +788,18 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>libraries</id>
+      <activation>
+        <property>
+          <name>full</name>
+        </property>
+      </activation>
+      <properties>
+        <mdep.skip>false</mdep.skip>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -16,8 +16,6 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <!-- They need the broker, which only the profile below has. -->
-    <tests.left-out>**/*RealBroker*.java</tests.left-out>
   </properties>
 
   <dependencyManagement>
@@ -99,19 +97,21 @@
       <artifactId>slf4j-nop</artifactId>
       <scope>runtime</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.eoslint</groupId>
+      <artifactId>eoslint-broker-proofs</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka_2.13</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <testExcludes>
-            <testExclude>${tests.left-out}</testExclude>
-          </testExcludes>
-        </configuration>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
@@ -124,26 +124,6 @@
   </build>
 
   <profiles>
-    <!-- Only this profile packages the broker of the broker proofs. -->
-    <profile>
-      <id>framework-proofs</id>
-      <properties>
-        <tests.left-out>none</tests.left-out>
-      </properties>
-      <dependencies>
-        <dependency>
-          <groupId>dev.eoslint</groupId>
-          <artifactId>eoslint-broker-proofs</artifactId>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>org.apache.kafka</groupId>
-          <artifactId>kafka_2.13</artifactId>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
-    </profile>
     <!-- Runs the command with the arguments in -Doracle. -->
     <profile>
       <id>run</id>

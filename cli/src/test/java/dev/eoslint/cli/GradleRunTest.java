@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The side of the Gradle plugin that needs no Gradle; {@code .ci/gradle} tries the other. */
+/** The side of the Gradle plugin that needs no Gradle; {@code .ci/run gradle} tries the other. */
 final class GradleRunTest {
   private static final String PASSING = "failOn=never";
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The browser tests, which {@code .ci/map} runs, show the timeline. */
+/** The browser tests, which {@code .ci/run map} runs, show the timeline. */
 final class CounterexampleReportsTest {
 
   private static final String HOSTILE = "a\n::debug::b ##[error] \u001B \u202E";

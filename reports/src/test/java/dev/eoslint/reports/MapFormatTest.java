@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The browser tests, which {@code .ci/map} runs, show the page and the diagrams. */
+/** The browser tests, which {@code .ci/run map} runs, show the page and the diagrams. */
 final class MapFormatTest {
 
   private static final Topic ORDERS = new Topic("orders", true);

@@ -17,8 +17,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 final class EffectTablesTest {
   private static final Path LIBRARIES = Path.of(System.getProperty("effect-tables.libraries"));
   private static final Path REPORT = LIBRARIES.resolveSibling("methods-without-row.txt");

@@ -16,7 +16,7 @@ final class KeyTable {
   private static final String HEADER =
       """
       # The configuration keys of Kafka's clients, read from the ConfigDefs of every minor release.
-      # Generated, do not edit. Written anew by: mvn -pl verification/key-table -am verify -Dkey-table.update
+      # Generated, do not edit. Written anew by: mvn -f verification/key-table verify -Dkey-table.update
       #
       # Columns, separated by one tab: role, key, Kafka versions, type, default, allowed values.
       # Versions: 3.0+ from there on, 2.8-3.9 both ends included, 3.0 that one only.

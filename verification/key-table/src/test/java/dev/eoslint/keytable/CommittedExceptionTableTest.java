@@ -22,7 +22,7 @@ final class CommittedExceptionTableTest {
             "commitTransaction\torg.apache.kafka.common.errors.TransactionAbortableException\tabortable",
             "commitTransaction\torg.apache.kafka.common.errors.ProducerFencedException\tfatal");
     assertThat(committed)
-        .as("mvn -pl verification/key-table -am verify -Dkey-table.update writes it anew")
+        .as("mvn -f verification/key-table verify -Dkey-table.update writes it anew")
         .containsAll(thrown);
     if (!Boolean.getBoolean("key-table.skip-history")) {
       assertThat(committed).isEqualTo(thrown);

@@ -32,7 +32,7 @@ final class CommittedKeyTableTest {
     assertThat(committed.equals(generated))
         .withFailMessage(
             "The key table is not what Kafka defines.%nOutdated: %s%nMissing: %s%n"
-                + "Write it anew with: mvn -pl verification/key-table -am verify -Dkey-table.update",
+                + "Write it anew with: mvn -f verification/key-table verify -Dkey-table.update",
             outdated, missing)
         .isTrue();
   }
