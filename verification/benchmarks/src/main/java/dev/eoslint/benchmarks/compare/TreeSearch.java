@@ -1,0 +1,72 @@
+package dev.eoslint.benchmarks.compare;
+
+import dev.eoslint.benchmarks.report.Checkout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Finds the cases and repositories in folders. */
+final class TreeSearch {
+  private final Map<Path, Tree> found = new LinkedHashMap<>();
+  private final List<String> leftOut = new ArrayList<>();
+
+  /**
+   * Searches {@code folders}, at any depth.
+   *
+   * @throws IOException when one is missing or holds no tree
+   */
+  TreeSearch(List<Path> folders) throws IOException {
+    boolean namesDiffer =
+        folders.stream().map(folder -> new Checkout(folder).name()).distinct().count()
+            == folders.size();
+    for (Path folder : folders) {
+      if (!Files.isDirectory(folder)) {
+        throw new IOException("There is no folder '" + folder + "'.");
+      }
+      Checkout top = new Checkout(folder);
+      if (!add(top, namesDiffer ? top.name() : folder.toString(), true)) {
+        throw new IOException(
+            "'"
+                + folder
+                + "' holds no case (a folder with EXPECT) and no repository (owner+name).");
+      }
+    }
+  }
+
+  List<Tree> trees() {
+    return List.copyOf(found.values());
+  }
+
+  /** Returns the folders beside trees that hold none. */
+  List<String> leftOut() {
+    return List.copyOf(leftOut);
+  }
+
+  private boolean add(Checkout folder, String name, boolean descend) throws IOException {
+    boolean isCase = Files.isRegularFile(folder.root().resolve(Tree.EXPECT));
+    if (isCase || folder.name().matches("[^+]+\\+[^+]+") || folder.classPath().isPresent()) {
+      found.putIfAbsent(folder.root(), new Tree(name, folder, isCase));
+      if (!isCase) {
+        return true;
+      }
+    }
+    List<Checkout> children = descend ? Checkout.allIn(folder.root()) : List.of();
+    List<String> empty = new ArrayList<>();
+    for (Checkout child : children) {
+      String path = name + "/" + child.name();
+      // A link may lead in a circle.
+      if (!add(child, path, !Files.isSymbolicLink(child.root()))) {
+        empty.add(path);
+      }
+    }
+    boolean holdsTrees = empty.size() < children.size();
+    if (holdsTrees && !isCase) {
+      leftOut.addAll(empty);
+    }
+    return isCase || holdsTrees;
+  }
+}
