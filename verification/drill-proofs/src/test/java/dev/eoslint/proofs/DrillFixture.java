@@ -8,10 +8,12 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Gives a test the broker, with topics of three partitions that earlier drills have used. */
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 abstract class DrillFixture {
   String broker;
   Admin admin;

@@ -22,8 +22,10 @@ final class QuotedExamplesTest {
 
   @Test
   void manualQuotesAWholeTestClass() throws IOException {
+    // The tag only places the test in a suite of this build, so the manual leaves it out.
     String source =
-        Files.readString(Path.of("src/test/java/dev/eoslint/proofs/ShippingDrillTest.java"));
+        Files.readString(Path.of("src/test/java/dev/eoslint/proofs/ShippingDrillTest.java"))
+            .replaceAll("(?m)^(import .*\\.Tag;|@Tag\\(\"slow\"\\))\\R", "");
 
     assertThat(
             matches(ROOT.resolve("docs/drills.md"), "```java ShippingDrillTest.java\\R(.*?)\\R```"))

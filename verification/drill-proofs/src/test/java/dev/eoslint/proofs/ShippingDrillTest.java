@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.drills.Drill;
 import dev.eoslint.drills.DrillResult;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.SpringApplication;
@@ -14,6 +15,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.kafka.annotation.KafkaListener;
 
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 final class ShippingDrillTest {
   // The database outlives each start of the application.
   private static final JdbcTemplate DATABASE =
