@@ -18,6 +18,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class AbortOnFatalErrorTest {
 
+  static final Proof PROOF =
+      new Proof("abort-on-fatal-error", Wrong.class, Repaired.class).inBoth("unchecked-send");
+
   @Test
   void theHandlerOfTheFailureFails(Broker broker) {
     Topic topic = broker.createTopic("abort-on-fatal-error");
@@ -41,11 +44,9 @@ final class AbortOnFatalErrorTest {
     assertThat(failure).isInstanceOf(ProducerFencedException.class);
     assertThat(again).isEmpty();
     assertThat(againWithRepair).containsExactly("a1");
-    new Proof("abort-on-fatal-error", Wrong.class, Repaired.class)
-        .inBoth("unchecked-send")
-        .observed(
-            "a producer was fenced during a transaction; the abort threw a `%s`, so the handler never put the record back for another attempt"
-                .formatted(Text.of(failure)),
-            "the producer was closed, and the record was put back");
+    PROOF.observed(
+        "a producer was fenced during a transaction; the abort threw a `%s`, so the handler never put the record back for another attempt"
+            .formatted(Text.of(failure)),
+        "the producer was closed, and the record was put back");
   }
 }

@@ -13,6 +13,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class AbortWithoutRewindTest {
 
+  static final Proof PROOF = new Proof("abort-without-rewind", Wrong.class, Repaired.class);
+
   private static final Run WRONG = Run.relaying(Wrong::new, program -> program::relay);
   private static final Run REPAIRED = Run.relaying(Repaired::new, program -> program::relay);
 
@@ -29,10 +31,9 @@ final class AbortWithoutRewindTest {
     List<String> complete = repaired.output().committed();
     assertThat(lossy).containsExactly("o1", "o2", "o5", "o6");
     assertThat(complete).containsExactly(ORDERS);
-    new Proof("abort-without-rewind", Wrong.class, Repaired.class)
-        .observed(
-            "six records were read in batches of two, and one transaction was aborted; its two records never reached the output, although the group's offset moved on to %d"
-                .formatted(wrong.group().offset(wrong.input())),
-            "all six reached the output");
+    PROOF.observed(
+        "six records were read in batches of two, and one transaction was aborted; its two records never reached the output, although the group's offset moved on to %d"
+            .formatted(wrong.group().offset(wrong.input())),
+        "all six reached the output");
   }
 }

@@ -13,6 +13,8 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 final class AcksNotAllTest {
 
+  static final Proof PROOF = new Proof("acks-not-all", Wrong.class, Repaired.class);
+
   @Test
   void anAcknowledgedRecordIsLost() {
     Outcome wrong;
@@ -28,10 +30,9 @@ final class AcksNotAllTest {
 
     assertThat(wrong).isEqualTo(new Outcome(true, List.of("r1")));
     assertThat(repaired).isEqualTo(new Outcome(false, List.of("r1")));
-    new Proof("acks-not-all", Wrong.class, Repaired.class)
-        .observed(
-            "with two of three brokers down, a record was acknowledged; when the third broker stopped and the other two came back, the record was gone",
-            "the send failed, so the producer knew that the record was not written");
+    PROOF.observed(
+        "with two of three brokers down, a record was acknowledged; when the third broker stopped and the other two came back, the record was gone",
+        "the send failed, so the producer knew that the record was not written");
   }
 
   /**

@@ -16,6 +16,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class ApplicationLevelResendTest {
 
+  static final Proof PROOF = new Proof("application-level-resend", Wrong.class, Repaired.class);
+
   @Test
   void theRecordIsWrittenTwice(Broker broker) throws InterruptedException {
     Topic doubled = broker.createTopic("application-level-resend.wrong");
@@ -45,10 +47,9 @@ final class ApplicationLevelResendTest {
         .isInstanceOf(TimeoutException.class);
     assertThat(doubled.committed()).containsExactly("r1", "r2", "r2");
     assertThat(once.committed()).containsExactly("r1", "r2");
-    new Proof("application-level-resend", Wrong.class, Repaired.class)
-        .observed(
-            "the broker wrote a record, but its response was delayed; the application got a `%s` and sent the record again, so it was written twice"
-                .formatted(Text.ofCause(failures.get(0))),
-            "the client waited and retried by itself, and the record was written once");
+    PROOF.observed(
+        "the broker wrote a record, but its response was delayed; the application got a `%s` and sent the record again, so it was written twice"
+            .formatted(Text.ofCause(failures.get(0))),
+        "the client waited and retried by itself, and the record was written once");
   }
 }

@@ -14,6 +14,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class AsyncCommitWithoutFinalSyncTest {
 
+  static final Proof PROOF =
+      new Proof("async-commit-without-final-sync", Wrong.class, Repaired.class);
+
   private static final Run WRONG = Run.working(Wrong::new, program -> program::work);
   private static final Run REPAIRED = Run.working(Repaired::new, program -> program::work);
 
@@ -26,10 +29,9 @@ final class AsyncCommitWithoutFinalSyncTest {
 
     assertThat(doubled).containsExactly("o1", "o1", "o2");
     assertThat(once).containsExactly("o1", "o2");
-    new Proof("async-commit-without-final-sync", Wrong.class, Repaired.class)
-        .observed(
-            "the connection broke during the last asynchronous commit, and the loop ended; after a restart, the last record was processed again",
-            "each record was processed once");
+    PROOF.observed(
+        "the connection broke during the last asynchronous commit, and the loop ended; after a restart, the last record was processed again",
+        "each record was processed once");
   }
 
   private static List<String> run(Run program, Line line, Stage stage) {

@@ -13,6 +13,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class AutoAndManualCommitTest {
 
+  static final Proof PROOF = new Proof("auto-and-manual-commit", Wrong.class, Repaired.class);
+
   private static final Run WRONG = Run.working(Wrong::new, program -> program::work);
   private static final Run REPAIRED = Run.working(Repaired::new, program -> program::work);
 
@@ -24,9 +26,8 @@ final class AutoAndManualCommitTest {
 
     assertThat(lossy).containsExactly("o1", "o4");
     assertThat(complete).containsExactly("o1", "o1", "o2", "o3", "o4");
-    new Proof("auto-and-manual-commit", Wrong.class, Repaired.class)
-        .observed(
-            "a loop read three records and failed at the second, before its own commit, but `close` committed all three; after a restart, the second and third were skipped",
-            "none was lost, and the first was processed twice");
+    PROOF.observed(
+        "a loop read three records and failed at the second, before its own commit, but `close` committed all three; after a restart, the second and third were skipped",
+        "none was lost, and the first was processed twice");
   }
 }

@@ -14,6 +14,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class AutoCommitWithAsyncProcessingTest {
 
+  static final Proof PROOF =
+      new Proof("auto-commit-with-async-processing", Wrong.class, Repaired.class);
+
   private static final Run WRONG = Run.working(Wrong::new, program -> program::work);
   private static final Run REPAIRED = Run.working(Repaired::new, program -> program::work);
 
@@ -37,10 +40,9 @@ final class AutoCommitWithAsyncProcessingTest {
     List<String> complete = repaired.output().committed();
     assertThat(lossy).containsExactly("o4");
     assertThat(complete).containsExactly("o1", "o2", "o3", "o4");
-    new Proof("auto-commit-with-async-processing", Wrong.class, Repaired.class)
-        .observed(
-            "three records were handed to another thread, and their offsets were committed before it had finished any; after a restart, all three were skipped",
-            "all three were processed");
+    PROOF.observed(
+        "three records were handed to another thread, and their offsets were committed before it had finished any; after a restart, all three were skipped",
+        "all three were processed");
   }
 
   private static String outOfService(String value) {

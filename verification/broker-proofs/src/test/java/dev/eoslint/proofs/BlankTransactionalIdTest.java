@@ -14,6 +14,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class BlankTransactionalIdTest {
 
+  static final Proof PROOF = new Proof("blank-transactional-id", Wrong.class, Repaired.class);
+
   @Test
   void theProducerIsNotMade(Broker broker) {
     Topic topic = broker.createTopic("blank-transactional-id");
@@ -24,9 +26,8 @@ final class BlankTransactionalIdTest {
 
     assertThat(refusal).isInstanceOf(ConfigException.class);
     assertThat(topic.committed()).containsExactly("v2", "copy of v2");
-    new Proof("blank-transactional-id", Wrong.class, Repaired.class)
-        .observed(
-            "the producer's constructor threw a `%s`".formatted(Text.of(refusal)),
-            "the producer started and wrote its records");
+    PROOF.observed(
+        "the producer's constructor threw a `%s`".formatted(Text.of(refusal)),
+        "the producer started and wrote its records");
   }
 }

@@ -17,6 +17,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class BlockingCallInSendCallbackTest {
 
+  static final Proof PROOF =
+      new Proof("blocking-call-in-send-callback", Wrong.class, Repaired.class)
+          .alsoReportedBy("unchecked-send");
+
   @Test
   void theCommitWaitsForItself(Broker broker) {
     Topic waiting = broker.createTopic("blocking-call-in-send-callback.wrong");
@@ -44,11 +48,9 @@ final class BlockingCallInSendCallbackTest {
     assertThat(seen.join()).isEmpty();
     assertThat(failures).isEmpty();
     assertThat(done.committed()).containsExactly("o1");
-    new Proof("blocking-call-in-send-callback", Wrong.class, Repaired.class)
-        .alsoReportedBy("unchecked-send")
-        .observed(
-            "`commitTransaction` in a callback blocked for `max.block.ms` and threw a `%s`; until then, a `read_committed` consumer received %d records"
-                .formatted(Text.of(failure.join()), seen.join().size()),
-            "the sending thread committed, and the consumer received the record");
+    PROOF.observed(
+        "`commitTransaction` in a callback blocked for `max.block.ms` and threw a `%s`; until then, a `read_committed` consumer received %d records"
+            .formatted(Text.of(failure.join()), seen.join().size()),
+        "the sending thread committed, and the consumer received the record");
   }
 }

@@ -11,6 +11,8 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 final class BrokerDataDurabilityTest {
 
+  static final Proof PROOF = new Proof("broker-data-durability", Program.class, Program.class);
+
   @Test
   void anAcknowledgedRecordExistsOnce() {
     Outcome wrong = run("wrong");
@@ -18,10 +20,9 @@ final class BrokerDataDurabilityTest {
 
     assertThat(wrong).isEqualTo(new Outcome(true, Optional.empty()));
     assertThat(repaired).isEqualTo(new Outcome(false, Optional.of(List.of("r1"))));
-    new Proof("broker-data-durability", Program.class, Program.class)
-        .observed(
-            "with two of three brokers down, a record was acknowledged; when the third broker stopped and the other two came back, the topic had no leader and could not be read",
-            "the send failed, and the earlier record could still be read from the other two");
+    PROOF.observed(
+        "with two of three brokers down, a record was acknowledged; when the third broker stopped and the other two came back, the topic had no leader and could not be read",
+        "the send failed, and the earlier record could still be read from the other two");
   }
 
   /**

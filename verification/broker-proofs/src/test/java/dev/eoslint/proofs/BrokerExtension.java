@@ -3,6 +3,7 @@ package dev.eoslint.proofs;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.junit.jupiter.api.extension.support.TypeBasedParameterResolver;
 
 /**
@@ -14,6 +15,9 @@ final class BrokerExtension extends TypeBasedParameterResolver<Broker> {
 
   @Override
   public Broker resolveParameter(ParameterContext parameter, ExtensionContext context) {
+    if (!context.getTags().contains("slow")) {
+      throw new ParameterResolutionException("A test that uses a broker needs @Tag(\"slow\").");
+    }
     return context
         .getRoot()
         .getStore(NAMESPACE)

@@ -12,6 +12,9 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 final class BrokerTransactionLogDurabilityTest {
 
+  static final Proof PROOF =
+      new Proof("broker-transaction-log-durability", Program.class, Program.class);
+
   private static final String LOG = "__transaction_state";
 
   @Test
@@ -45,10 +48,9 @@ final class BrokerTransactionLogDurabilityTest {
     assertThat(failure).isInstanceOf(TimeoutException.class);
     assertThat(ledWithRepair).isTrue();
     assertThat(written).containsExactly("s1", "s2");
-    new Proof("broker-transaction-log-durability", Program.class, Program.class)
-        .observed(
-            "the one of three brokers that held the only replica of the transaction log was stopped, and the next transaction failed with a `%s`"
-                .formatted(Text.of(failure)),
-            "another broker took over the log, and the next transaction committed");
+    PROOF.observed(
+        "the one of three brokers that held the only replica of the transaction log was stopped, and the next transaction failed with a `%s`"
+            .formatted(Text.of(failure)),
+        "another broker took over the log, and the next transaction committed");
   }
 }

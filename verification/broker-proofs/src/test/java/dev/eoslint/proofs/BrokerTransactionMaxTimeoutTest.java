@@ -14,6 +14,9 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 final class BrokerTransactionMaxTimeoutTest {
 
+  static final Proof PROOF =
+      new Proof("broker-transaction-max-timeout", Wrong.class, Repaired.class);
+
   @Test
   void theCoordinatorRefuses() {
     Properties settings = Repository.serverPropertiesOf(Wrong.class, "");
@@ -30,10 +33,9 @@ final class BrokerTransactionMaxTimeoutTest {
 
     assertThat(refusal).isInstanceOf(KafkaException.class);
     assertThat(written).containsExactly("s1", "s2");
-    new Proof("broker-transaction-max-timeout", Wrong.class, Repaired.class)
-        .observed(
-            "the broker allowed 30000 ms and the producer asked for its default of 60000 ms, so `initTransactions` threw a `%s`"
-                .formatted(Text.of(refusal)),
-            "the producer asked for 20000 ms, and its transaction committed");
+    PROOF.observed(
+        "the broker allowed 30000 ms and the producer asked for its default of 60000 ms, so `initTransactions` threw a `%s`"
+            .formatted(Text.of(refusal)),
+        "the producer asked for 20000 ms, and its transaction committed");
   }
 }

@@ -13,6 +13,9 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 final class BrokerTransactionStateExpiryTest {
 
+  static final Proof PROOF =
+      new Proof("broker-transaction-state-expiry", Program.class, Program.class);
+
   @Test
   void theProducerIsForgotten() {
     Throwable failure;
@@ -37,10 +40,9 @@ final class BrokerTransactionStateExpiryTest {
 
     assertThat(failure).isInstanceOf(InvalidPidMappingException.class);
     assertThat(written).containsExactly("s1", "s2");
-    new Proof("broker-transaction-state-expiry", Program.class, Program.class)
-        .observed(
-            "with `transactional.id.expiration.ms=1000`, a producer was idle until the coordinator forgot it; its next transaction failed with an `%s`"
-                .formatted(Text.of(failure)),
-            "with `transactional.id.expiration.ms=604800000`, the next transaction committed");
+    PROOF.observed(
+        "with `transactional.id.expiration.ms=1000`, a producer was idle until the coordinator forgot it; its next transaction failed with an `%s`"
+            .formatted(Text.of(failure)),
+        "with `transactional.id.expiration.ms=604800000`, the next transaction committed");
   }
 }

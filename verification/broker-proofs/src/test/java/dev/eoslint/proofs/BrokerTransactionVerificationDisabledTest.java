@@ -13,6 +13,9 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 final class BrokerTransactionVerificationDisabledTest {
 
+  static final Proof PROOF =
+      new Proof("broker-transaction-verification-disabled", Program.class, Program.class);
+
   private static final Clients CLIENTS = Clients.of39();
 
   @Test
@@ -39,12 +42,11 @@ final class BrokerTransactionVerificationDisabledTest {
     assertThat(seen).isEmpty();
     assertThat(open).isEmpty();
     assertThat(seenWithRepair).containsExactly("n1");
-    new Proof("broker-transaction-verification-disabled", Program.class, Program.class)
-        .observedWith(
-            CLIENTS,
-            "a write arrived after its transaction had been aborted, and another record followed; a `read_committed` consumer was blocked and received %d records, although the coordinator knew of %d open transactions"
-                .formatted(seen.size(), open.size()),
-            "the late write was refused, and the consumer received the record that followed");
+    PROOF.observedWith(
+        CLIENTS,
+        "a write arrived after its transaction had been aborted, and another record followed; a `read_committed` consumer was blocked and received %d records, although the coordinator knew of %d open transactions"
+            .formatted(seen.size(), open.size()),
+        "the late write was refused, and the consumer received the record that followed");
   }
 
   /** Has r1 and r2 written in a transaction that is aborted before r2 comes to the broker. */

@@ -10,6 +10,8 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 final class BrokerUncleanElectionTest {
 
+  static final Proof PROOF = new Proof("broker-unclean-election", Program.class, Program.class);
+
   @Test
   void anAcknowledgedRecordIsLost() {
     List<String> lossy = run("wrong");
@@ -17,10 +19,9 @@ final class BrokerUncleanElectionTest {
 
     assertThat(lossy).containsExactly("r1");
     assertThat(complete).containsExactly("r1", "r2");
-    new Proof("broker-unclean-election", Program.class, Program.class)
-        .observed(
-            "while one of three brokers was down, the other two wrote a record; they stopped too, and the first came back alone; when all were up again, the record was gone",
-            "the record was kept");
+    PROOF.observed(
+        "while one of three brokers was down, the other two wrote a record; they stopped too, and the first came back alone; when all were up again, the record was gone",
+        "the record was kept");
   }
 
   private static List<String> run(String folder) {

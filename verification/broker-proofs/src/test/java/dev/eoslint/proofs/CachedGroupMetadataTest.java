@@ -10,8 +10,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class CachedGroupMetadataTest {
 
-  private static final Proof PROOF =
-      new Proof("cached-group-metadata", Wrong.class, Repaired.class);
+  static final Proof PROOF = new Proof("cached-group-metadata", Wrong.class, Repaired.class);
 
   @Test
   void aMemberThatWasRemovedCommitsAllTheSame(Broker broker) {

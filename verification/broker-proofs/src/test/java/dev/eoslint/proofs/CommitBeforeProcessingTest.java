@@ -13,6 +13,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class CommitBeforeProcessingTest {
 
+  static final Proof PROOF = new Proof("commit-before-processing", Wrong.class, Repaired.class);
+
   private static final Run WRONG = Run.working(Wrong::new, program -> program::work);
   private static final Run REPAIRED = Run.working(Repaired::new, program -> program::work);
 
@@ -24,9 +26,8 @@ final class CommitBeforeProcessingTest {
 
     assertThat(lossy).containsExactly("o1", "o4");
     assertThat(complete).containsExactly("o1", "o1", "o2", "o3", "o4");
-    new Proof("commit-before-processing", Wrong.class, Repaired.class)
-        .observed(
-            "an application read three records and stopped at the second; after a restart, the second and third were skipped",
-            "none was lost, and the first was processed twice");
+    PROOF.observed(
+        "an application read three records and stopped at the second; after a restart, the second and third were skipped",
+        "none was lost, and the first was processed twice");
   }
 }

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class CommitTimeoutThenAbortTest {
 
+  static final Proof PROOF = new Proof("commit-timeout-then-abort", Wrong.class, Repaired.class);
+
   @Test
   void theAbortIsRefusedAndTheTransactionCommitted(Broker broker) {
     Topic doubled = broker.createTopic("commit-timeout-then-abort.wrong");
@@ -38,10 +40,9 @@ final class CommitTimeoutThenAbortTest {
     assertThat(refusal).isInstanceOf(IllegalStateException.class);
     assertThat(doubled.committed()).containsExactly("r1", "r1");
     assertThat(once.committed()).containsExactly("r1");
-    new Proof("commit-timeout-then-abort", Wrong.class, Repaired.class)
-        .observed(
-            "a commit took effect, but its response was delayed; after the `TimeoutException`, the abort threw an `%s` and the caller tried again, so the record was written twice"
-                .formatted(Text.of(refusal)),
-            "the record was written once");
+    PROOF.observed(
+        "a commit took effect, but its response was delayed; after the `TimeoutException`, the abort threw an `%s` and the caller tried again, so the record was written twice"
+            .formatted(Text.of(refusal)),
+        "the record was written once");
   }
 }

@@ -13,6 +13,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class ConsumerCommitInTransactionalLoopTest {
 
+  static final Proof PROOF =
+      new Proof("consumer-commit-in-transactional-loop", Wrong.class, Repaired.class);
+
   private static final Run WRONG = Run.relaying(Wrong::new, program -> program::relay);
   private static final Run REPAIRED = Run.relaying(Repaired::new, program -> program::relay);
 
@@ -25,9 +28,8 @@ final class ConsumerCommitInTransactionalLoopTest {
 
     assertThat(lossy).containsExactly("o4");
     assertThat(complete).containsExactly("o1", "o2", "o3", "o4");
-    new Proof("consumer-commit-in-transactional-loop", Wrong.class, Repaired.class)
-        .observed(
-            "a loop read three records and failed before it committed its transaction; after a restart, all three were skipped",
-            "the three records were read again, and each was written once");
+    PROOF.observed(
+        "a loop read three records and failed before it committed its transaction; after a restart, all three were skipped",
+        "the three records were read again, and each was written once");
   }
 }

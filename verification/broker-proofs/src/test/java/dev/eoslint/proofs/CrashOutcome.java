@@ -2,10 +2,6 @@ package dev.eoslint.proofs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.eoslint.analyzer.lint.LintResult;
-import dev.eoslint.analyzer.model.Grounds.Harm;
-import dev.eoslint.analyzer.model.guarantee.Guarantee;
-import dev.eoslint.analyzer.model.guarantee.Verdict;
 import dev.eoslint.proofs.programs.verdicts.Steps;
 import java.util.Collections;
 import java.util.List;
@@ -39,17 +35,9 @@ record CrashOutcome(List<String> lost, List<String> duplicated) {
         records.stream().filter(record -> Collections.frequency(arrived, record) > 1).toList());
   }
 
-  /**
-   * Confirms that eoslint gives the only pipeline the verdict that the proof is for, and that the
-   * crashes did all the harm that this verdict allows, and no other.
-   */
-  void confirm(LintResult result, Guarantee expected) {
-    assertThat(result.incomplete()).as("%s", result.notices()).isFalse();
-    assertThat(result.guarantees().map().pipelines()).hasSize(1);
-    Verdict verdict = result.guarantees().map().pipelines().get(0).verdict();
-    Guarantee guarantee = verdict.guarantee();
-    assertThat(guarantee).as("%s", verdict.grounds()).isEqualTo(expected);
-    assertThat(lost.isEmpty()).as("%s", this).isEqualTo(guarantee.rulesOut(Harm.LOSS));
-    assertThat(duplicated.isEmpty()).as("%s", this).isEqualTo(guarantee.rulesOut(Harm.DUPLICATE));
+  /** Confirms that the crashes did all the harm that the verdict allows, and no other. */
+  void confirm(ProvenVerdict verdict) {
+    assertThat(!lost.isEmpty()).as("%s", this).isEqualTo(verdict.loses());
+    assertThat(!duplicated.isEmpty()).as("%s", this).isEqualTo(verdict.duplicates());
   }
 }

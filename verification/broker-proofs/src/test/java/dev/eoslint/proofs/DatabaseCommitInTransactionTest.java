@@ -15,6 +15,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class DatabaseCommitInTransactionTest {
 
+  static final Proof PROOF =
+      new Proof("database-commit-in-transaction", Wrong.class, Repaired.class);
+
   @Test
   void theRowIsInsertedAgain(Broker broker) throws SQLException {
     Stage wrong = Stage.of(broker, "database-commit-in-transaction.wrong", "g1");
@@ -42,10 +45,9 @@ final class DatabaseCommitInTransactionTest {
     assertThat(doubled).containsExactly("g1", "g1");
     assertThat(once).containsExactly("r1", "r2", "r3", "r4", "r5");
     assertThat(output).isEqualTo(once);
-    new Proof("database-commit-in-transaction", Wrong.class, Repaired.class)
-        .observed(
-            "an application stopped between the database commit and the Kafka commit; after a restart, the topic held the record once and the table held it twice",
-            "after a crash at each of five steps, the table and the topic both held each record once");
+    PROOF.observed(
+        "an application stopped between the database commit and the Kafka commit; after a restart, the topic held the record once and the table held it twice",
+        "after a crash at each of five steps, the table and the topic both held each record once");
   }
 
   private static void crash() {

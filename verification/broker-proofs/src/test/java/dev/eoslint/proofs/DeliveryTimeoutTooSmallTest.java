@@ -16,6 +16,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class DeliveryTimeoutTooSmallTest {
 
+  static final Proof PROOF = new Proof("delivery-timeout-too-small", Wrong.class, Repaired.class);
+
   @Test
   void theProducerIsNotMade(Broker broker) throws ExecutionException, InterruptedException {
     Topic topic = broker.createTopic("delivery-timeout-too-small");
@@ -27,10 +29,9 @@ final class DeliveryTimeoutTooSmallTest {
         .isInstanceOf(KafkaException.class)
         .hasCauseInstanceOf(ConfigException.class);
     assertThat(topic.committed()).containsExactly("v2");
-    new Proof("delivery-timeout-too-small", Wrong.class, Repaired.class)
-        .observed(
-            "the producer's constructor threw a `%s`, caused by a `%s`"
-                .formatted(Text.of(refusal), Text.ofCause(refusal)),
-            "the producer started and wrote its records");
+    PROOF.observed(
+        "the producer's constructor threw a `%s`, caused by a `%s`"
+            .formatted(Text.of(refusal), Text.ofCause(refusal)),
+        "the producer started and wrote its records");
   }
 }

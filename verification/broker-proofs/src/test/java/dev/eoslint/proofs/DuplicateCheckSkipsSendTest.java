@@ -14,6 +14,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class DuplicateCheckSkipsSendTest {
 
+  static final Proof PROOF =
+      new Proof("duplicate-check-skips-send", Wrong.class, Repaired.class)
+          .alsoReportedBy("duplicate-check-skips-work");
+
   @Test
   void aCrashBetweenTheTwoCommitsLosesTheOutput(Broker broker) throws SQLException {
     CrashAtEveryStep crashes = new CrashAtEveryStep(6);
@@ -32,11 +36,9 @@ final class DuplicateCheckSkipsSendTest {
       assertThat(complete).isEqualTo(crashes.records());
       assertThat(repaired.query("select fares from till")).containsExactly("6");
       // The check also skips the calls of the program to its steps.
-      new Proof("duplicate-check-skips-send", Wrong.class, Repaired.class)
-          .alsoReportedBy("duplicate-check-skips-work")
-          .observed(
-              "six records each met a crash at a different step; all six reached the database once, but only three reached the output topic",
-              "all six reached both, once each");
+      PROOF.observed(
+          "six records each met a crash at a different step; all six reached the database once, but only three reached the output topic",
+          "all six reached both, once each");
     }
   }
 

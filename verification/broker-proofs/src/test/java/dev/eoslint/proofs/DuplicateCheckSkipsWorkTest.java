@@ -14,6 +14,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class DuplicateCheckSkipsWorkTest {
 
+  static final Proof PROOF = new Proof("duplicate-check-skips-work", Wrong.class, Repaired.class);
+
   private static final String FARES = "select trip from fare order by trip";
 
   @Test
@@ -36,10 +38,9 @@ final class DuplicateCheckSkipsWorkTest {
 
       assertThat(incomplete).containsExactly("r1", "r3", "r4");
       assertThat(complete).isEqualTo(crashes.records());
-      new Proof("duplicate-check-skips-work", Wrong.class, Repaired.class)
-          .observed(
-              "four records each met a crash at a different step, and the work of one never reached the database",
-              "the work of all four reached it, once each");
+      PROOF.observed(
+          "four records each met a crash at a different step, and the work of one never reached the database",
+          "the work of all four reached it, once each");
     }
   }
 

@@ -15,6 +15,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class ErrorSwallowedInTransactionTest {
 
+  static final Proof PROOF =
+      new Proof("error-swallowed-in-transaction", Wrong.class, Repaired.class);
+
   private static final Run WRONG =
       Run.relaying(
           (brokers, group) -> new Wrong(brokers, group, ErrorSwallowedInTransactionTest::serialize),
@@ -38,11 +41,10 @@ final class ErrorSwallowedInTransactionTest {
     assertThat(lossy).containsExactly("o1", "o3");
     assertThat(letters).containsExactly("offset 1");
     assertThat(repaired.output().committed()).containsExactly("o1", "o3");
-    new Proof("error-swallowed-in-transaction", Wrong.class, Repaired.class)
-        .observed(
-            "the second of three records caused a `SerializationException`; the transaction committed without it, and the group's offset moved on to %d"
-                .formatted(wrong.group().offset(wrong.input())),
-            "the failed record was noted in a dead-letter topic, and the other two reached the output");
+    PROOF.observed(
+        "the second of three records caused a `SerializationException`; the transaction committed without it, and the group's offset moved on to %d"
+            .formatted(wrong.group().offset(wrong.input())),
+        "the failed record was noted in a dead-letter topic, and the other two reached the output");
   }
 
   private static byte[] serialize(String topic, String value) {

@@ -13,6 +13,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class ExternalEffectInTransactionTest {
 
+  static final Proof PROOF =
+      new Proof("external-effect-in-transaction", Wrong.class, Repaired.class);
+
   @Test
   void theCallIsMadeAgain(Broker broker) throws InterruptedException {
     try (Gateway gateway = Gateway.start()) {
@@ -31,10 +34,9 @@ final class ExternalEffectInTransactionTest {
       assertThat(doubled).containsExactly("o1", "o1", "o2");
       assertThat(results).containsExactly("o1", "o2");
       assertThat(once).containsExactly("r1", "r2", "r3", "r4", "r5");
-      new Proof("external-effect-in-transaction", Wrong.class, Repaired.class)
-          .observed(
-              "a transaction was aborted once and retried; each record was written once, but the HTTP call for the first was made twice",
-              "after a crash at each of five steps, the server had executed each request once, and the output was complete");
+      PROOF.observed(
+          "a transaction was aborted once and retried; each record was written once, but the HTTP call for the first was made twice",
+          "after a crash at each of five steps, the server had executed each request once, and the output was complete");
     }
   }
 

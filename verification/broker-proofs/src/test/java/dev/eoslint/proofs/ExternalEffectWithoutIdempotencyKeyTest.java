@@ -11,11 +11,16 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 final class ExternalEffectWithoutIdempotencyKeyTest {
+
+  static final Proof PROOF =
+      new Proof("external-effect-without-idempotency-key", Wrong.class, Repaired.class);
 
   @Test
   void theReceiverCannotRecogniseTheRepetition(Broker broker)
@@ -39,10 +44,9 @@ final class ExternalEffectWithoutIdempotencyKeyTest {
 
     assertThat(doubled).containsExactly("p1", "p1", "p2");
     assertThat(once).containsExactly("p1", "p2");
-    new Proof("external-effect-without-idempotency-key", Wrong.class, Repaired.class)
-        .observed(
-            "an HTTP server executed a request but answered with an error; after a restart, the record was redelivered and the server executed the request again",
-            "the server executed each request once");
+    PROOF.observed(
+        "an HTTP server executed a request but answered with an error; after a restart, the record was redelivered and the server executed the request again",
+        "the server executed each request once");
   }
 
   @Test

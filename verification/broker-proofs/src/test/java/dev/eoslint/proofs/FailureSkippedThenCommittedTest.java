@@ -13,6 +13,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class FailureSkippedThenCommittedTest {
 
+  static final Proof PROOF =
+      new Proof("failure-skipped-then-committed", Wrong.class, Repaired.class);
+
   private static final Run WRONG = Run.working(Wrong::new, program -> program::work);
   private static final Run REPAIRED = Run.working(Repaired::new, program -> program::work);
 
@@ -28,9 +31,8 @@ final class FailureSkippedThenCommittedTest {
 
     assertThat(lossy).containsExactly("o1", "o3", "o4");
     assertThat(complete).containsExactly("o1", "o1", "o2", "o3", "o4");
-    new Proof("failure-skipped-then-committed", Wrong.class, Repaired.class)
-        .observed(
-            "processing failed once for the second of three records, and that record was not read again, even after a restart",
-            "the failure stopped the application; after a restart, none was lost, and the first was processed twice");
+    PROOF.observed(
+        "processing failed once for the second of three records, and that record was not read again, even after a restart",
+        "the failure stopped the application; after a restart, none was lost, and the first was processed twice");
   }
 }

@@ -18,6 +18,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class FencingHandlerIncompleteTest {
 
+  static final Proof PROOF =
+      new Proof("fencing-handler-incomplete", Wrong.class, Repaired.class).inBoth("unchecked-send");
+
   private static final List<String> ORDERS = List.of("o1", "o2", "o3", "o4");
 
   @Test
@@ -43,12 +46,10 @@ final class FencingHandlerIncompleteTest {
     assertThat(lossy.committed()).containsExactly("o1");
     assertThat(end).isInstanceOf(KafkaException.class);
     assertThat(complete.committed()).containsExactly("o1", "o2", "o3", "o4");
-    new Proof("fencing-handler-incomplete", Wrong.class, Repaired.class)
-        .inBoth("unchecked-send")
-        .observed(
-            "a transaction timed out, its commit threw an `%s`, and the exception of the abort was swallowed; all %d transactions from there on failed, so only the first of four records was written"
-                .formatted(Text.of(log.get(0)), log.size()),
-            "the application stopped at the first failure, and after a restart all four were written");
+    PROOF.observed(
+        "a transaction timed out, its commit threw an `%s`, and the exception of the abort was swallowed; all %d transactions from there on failed, so only the first of four records was written"
+            .formatted(Text.of(log.get(0)), log.size()),
+        "the application stopped at the first failure, and after a restart all four were written");
   }
 
   /** A check that, for o2, lasts until the coordinator has aborted the transaction. */

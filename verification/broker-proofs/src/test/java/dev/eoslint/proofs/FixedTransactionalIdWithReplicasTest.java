@@ -11,7 +11,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class FixedTransactionalIdWithReplicasTest {
 
-  private static final Proof PROOF =
+  static final Proof PROOF =
       new Proof("fixed-transactional-id-with-replicas", Wrong.class, Repaired.class);
 
   @Test

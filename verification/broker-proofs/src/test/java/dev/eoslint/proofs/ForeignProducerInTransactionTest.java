@@ -15,6 +15,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class ForeignProducerInTransactionTest {
 
+  static final Proof PROOF =
+      new Proof("foreign-producer-in-transaction", Wrong.class, Repaired.class);
+
   @Test
   void theRecordStaysWhenTheTransactionAborts(Broker broker)
       throws ExecutionException, InterruptedException {
@@ -44,9 +47,8 @@ final class ForeignProducerInTransactionTest {
         .containsExactly("ordered i1", "ordered i2", "ordered i1", "ordered i2");
     assertThat(repairedItems.committed()).containsExactly("i1", "i2");
     assertThat(repairedNotices.committed()).containsExactly("ordered i1", "ordered i2");
-    new Proof("foreign-producer-in-transaction", Wrong.class, Repaired.class)
-        .observed(
-            "a transaction was aborted once and retried; its own two records were written once, and those of the other producer twice",
-            "every record was written once");
+    PROOF.observed(
+        "a transaction was aborted once and retried; its own two records were written once, and those of the other producer twice",
+        "every record was written once");
   }
 }

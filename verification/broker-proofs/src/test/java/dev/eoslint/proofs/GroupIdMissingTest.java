@@ -16,6 +16,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class GroupIdMissingTest {
 
+  static final Proof PROOF = new Proof("group-id-missing", Wrong.class, Repaired.class);
+
   @Test
   void theConsumerCannotSubscribe(Broker broker) {
     Topic orders = broker.createTopic("group-id-missing");
@@ -33,10 +35,9 @@ final class GroupIdMissingTest {
     assertThat(refusal).isInstanceOf(InvalidGroupIdException.class);
     assertThat(nothing).isEmpty();
     assertThat(read).containsExactly("o1");
-    new Proof("group-id-missing", Wrong.class, Repaired.class)
-        .observed(
-            "the consumer threw an `%s` and read %d records"
-                .formatted(Text.of(refusal), nothing.size()),
-            "it read the record in the topic");
+    PROOF.observed(
+        "the consumer threw an `%s` and read %d records"
+            .formatted(Text.of(refusal), nothing.size()),
+        "it read the record in the topic");
   }
 }

@@ -3,14 +3,15 @@ package dev.eoslint.proofs;
 import dev.eoslint.proofs.OverlappingInstances.Instance;
 import dev.eoslint.proofs.programs.hardcodedtransactionalid.Repaired;
 import dev.eoslint.proofs.programs.hardcodedtransactionalid.Wrong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 final class HardcodedTransactionalIdTest {
 
-  private static final Proof PROOF =
-      new Proof("hardcoded-transactional-id", Wrong.class, Repaired.class);
+  static final Proof PROOF = new Proof("hardcoded-transactional-id", Wrong.class, Repaired.class);
 
   @Test
   void theSecondInstanceFencesTheFirst(Broker broker) {

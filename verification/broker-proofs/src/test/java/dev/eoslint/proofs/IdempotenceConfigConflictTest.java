@@ -15,6 +15,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class IdempotenceConfigConflictTest {
 
+  static final Proof PROOF = new Proof("idempotence-config-conflict", Wrong.class, Repaired.class);
+
   @Test
   void theProducerIsNotMade(Broker broker) throws ExecutionException, InterruptedException {
     Topic topic = broker.createTopic("idempotence-config-conflict");
@@ -24,9 +26,8 @@ final class IdempotenceConfigConflictTest {
 
     assertThat(refusal).isInstanceOf(ConfigException.class);
     assertThat(topic.committed()).containsExactly("v2");
-    new Proof("idempotence-config-conflict", Wrong.class, Repaired.class)
-        .observed(
-            "the producer's constructor threw a `%s`".formatted(Text.of(refusal)),
-            "the producer started and wrote its records");
+    PROOF.observed(
+        "the producer's constructor threw a `%s`".formatted(Text.of(refusal)),
+        "the producer started and wrote its records");
   }
 }

@@ -13,6 +13,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class IdempotenceLostTest {
 
+  static final Proof PROOF = new Proof("idempotence-lost", Wrong.class, Repaired.class);
+
   @Test
   void theRecordIsWrittenTwice(Broker broker) {
     LostAnswer lost = new LostAnswer(broker);
@@ -27,9 +29,8 @@ final class IdempotenceLostTest {
 
     assertThat(doubled).containsExactly("r1", "r2", "r2");
     assertThat(once).containsExactly("r1", "r2");
-    new Proof("idempotence-lost", Wrong.class, Repaired.class)
-        .observed(
-            "the broker's response to a send was lost, the client retried, and the record was written twice",
-            "the record was written once");
+    PROOF.observed(
+        "the broker's response to a send was lost, the client retried, and the record was written twice",
+        "the record was written once");
   }
 }

@@ -17,6 +17,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class IdempotenceMistakenForDedupTest {
 
+  static final Proof PROOF =
+      new Proof("idempotence-mistaken-for-dedup", Wrong.class, Repaired.class);
+
   @Test
   void aNewProducerWritesTheRecordAgain(Broker broker)
       throws InterruptedException, ExecutionException {
@@ -48,10 +51,9 @@ final class IdempotenceMistakenForDedupTest {
         .isInstanceOf(TimeoutException.class);
     assertThat(doubled.committed()).containsExactly("r1", "r2", "r2");
     assertThat(once.committed()).containsExactly("r1", "r2");
-    new Proof("idempotence-mistaken-for-dedup", Wrong.class, Repaired.class)
-        .observed(
-            "with `enable.idempotence=true`, the broker wrote a record, but its response was delayed; the application got a `%s` and sent the record with a new producer, so it was written twice"
-                .formatted(Text.ofCause(failures.get(0))),
-            "the first producer retried by itself, and the record was written once");
+    PROOF.observed(
+        "with `enable.idempotence=true`, the broker wrote a record, but its response was delayed; the application got a `%s` and sent the record with a new producer, so it was written twice"
+            .formatted(Text.ofCause(failures.get(0))),
+        "the first producer retried by itself, and the record was written once");
   }
 }

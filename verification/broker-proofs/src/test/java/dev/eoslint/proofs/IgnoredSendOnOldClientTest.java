@@ -14,6 +14,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class IgnoredSendOnOldClientTest {
 
+  static final Proof PROOF = new Proof("ignored-send-on-old-client", Wrong.class, Repaired.class);
+
   private static final List<String> ITEMS = List.of("i1", "i".repeat(5_000), "i3");
 
   @Test
@@ -29,12 +31,11 @@ final class IgnoredSendOnOldClientTest {
     assertThat(failure).isInstanceOf(IllegalStateException.class);
     assertThat(Text.ofCause(failure)).isEqualTo("RecordTooLargeException");
     assertThat(empty.committed()).isEmpty();
-    new Proof("ignored-send-on-old-client", Wrong.class, Repaired.class)
-        .observedWith(
-            clients,
-            "the second of three records in a transaction exceeded `max.request.size`, and the transaction committed without it",
-            "the application got a `%s` and aborted, so %d records were committed"
-                .formatted(Text.ofCause(failure), empty.committed().size()));
+    PROOF.observedWith(
+        clients,
+        "the second of three records in a transaction exceeded `max.request.size`, and the transaction committed without it",
+        "the application got a `%s` and aborted, so %d records were committed"
+            .formatted(Text.ofCause(failure), empty.committed().size()));
   }
 
   private static void write(Broker broker, Clients clients, Topic topic, Class<?> program) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class InFlightAboveIdempotentLimitTest {
 
-  private static final Proof PROOF =
+  static final Proof PROOF =
       new Proof("in-flight-above-idempotent-limit", Wrong.class, Repaired.class);
 
   @Test

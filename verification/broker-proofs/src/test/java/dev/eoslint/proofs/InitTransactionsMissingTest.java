@@ -14,6 +14,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class InitTransactionsMissingTest {
 
+  static final Proof PROOF = new Proof("init-transactions-missing", Wrong.class, Repaired.class);
+
   @Test
   void nothingCanBegin(Broker broker) {
     Topic topic = broker.createTopic("init-transactions-missing");
@@ -28,9 +30,8 @@ final class InitTransactionsMissingTest {
 
     assertThat(refusal).isInstanceOf(IllegalStateException.class);
     assertThat(topic.committed()).containsExactly("r1");
-    new Proof("init-transactions-missing", Wrong.class, Repaired.class)
-        .observed(
-            "`beginTransaction` threw an `%s`".formatted(Text.of(refusal)),
-            "the transaction committed");
+    PROOF.observed(
+        "`beginTransaction` threw an `%s`".formatted(Text.of(refusal)),
+        "the transaction committed");
   }
 }

@@ -14,6 +14,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class InitTransactionsRepeatedTest {
 
+  static final Proof PROOF = new Proof("init-transactions-repeated", Wrong.class, Repaired.class);
+
   @Test
   void theSecondBatchIsRefused(Broker broker) {
     List<List<String>> batches = List.of(List.of("o1"), List.of("o2"));
@@ -31,10 +33,9 @@ final class InitTransactionsRepeatedTest {
     assertThat(refusal).isInstanceOf(IllegalStateException.class);
     assertThat(broken.committed()).containsExactly("o1");
     assertThat(complete.committed()).containsExactly("o1", "o2");
-    new Proof("init-transactions-repeated", Wrong.class, Repaired.class)
-        .observed(
-            "the second of two batches failed with an `%s` and was not written"
-                .formatted(Text.of(refusal)),
-            "both batches were written");
+    PROOF.observed(
+        "the second of two batches failed with an `%s` and was not written"
+            .formatted(Text.of(refusal)),
+        "both batches were written");
   }
 }

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class InvalidGuaranteeValueTest {
 
+  static final Proof PROOF = new Proof("invalid-guarantee-value", Wrong.class, Repaired.class);
+
   @Test
   void theConsumerIsNotMade(Broker broker) {
     Topic topic = broker.createTopic("invalid-guarantee-value");
@@ -34,10 +36,9 @@ final class InvalidGuaranteeValueTest {
 
     assertThat(refusal).isInstanceOf(ConfigException.class);
     assertThat(repaired).containsExactly("c1");
-    new Proof("invalid-guarantee-value", Wrong.class, Repaired.class)
-        .observed(
-            "with `isolation.level=READ_COMMITTED`, the consumer's constructor threw a `%s`"
-                .formatted(Text.of(refusal)),
-            "the consumer started, and read the committed record but not the aborted one");
+    PROOF.observed(
+        "with `isolation.level=READ_COMMITTED`, the consumer's constructor threw a `%s`"
+            .formatted(Text.of(refusal)),
+        "the consumer started, and read the committed record but not the aborted one");
   }
 }

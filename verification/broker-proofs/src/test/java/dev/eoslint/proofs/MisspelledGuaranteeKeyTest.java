@@ -13,6 +13,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class MisspelledGuaranteeKeyTest {
 
+  static final Proof PROOF = new Proof("misspelled-guarantee-key", Wrong.class, Repaired.class);
+
   @Test
   void theDefaultStays(Broker broker) {
     Topic topic = broker.createTopic("misspelled-guarantee-key");
@@ -27,9 +29,8 @@ final class MisspelledGuaranteeKeyTest {
 
     assertThat(wrong).containsExactly("a1", "c1");
     assertThat(repaired).containsExactly("c1");
-    new Proof("misspelled-guarantee-key", Wrong.class, Repaired.class)
-        .observed(
-            "the topic held one aborted and one committed record, and a consumer with `isolation_level=read_committed` read both",
-            "it read only the committed record");
+    PROOF.observed(
+        "the topic held one aborted and one committed record, and a consumer with `isolation_level=read_committed` read both",
+        "it read only the committed record");
   }
 }

@@ -14,6 +14,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class NextOffsetsDroppedTest {
 
+  static final Proof PROOF = new Proof("next-offsets-dropped", Wrong.class, Repaired.class);
+
   @Test
   void noOffsetIsCommitted(Broker broker) {
     Stage wrong = Stage.of(broker, "next-offsets-dropped.wrong");
@@ -24,12 +26,11 @@ final class NextOffsetsDroppedTest {
     assertThat(doubled).containsExactly("o1", "o2", "o1", "o2", "o3");
     assertThat(once).containsExactly("o1", "o2", "o3");
     assertThat(repaired.group().offset(repaired.input())).isEqualTo(3);
-    new Proof("next-offsets-dropped", Wrong.class, Repaired.class)
-        .observed(
-            "an application that commits `nextOffsets()` forwarded two records and, after a restart, forwarded both again; the group's offset stayed at %d"
-                .formatted(wrong.group().offset(wrong.input())),
-            "each record was written once, and the offset moved on to %d"
-                .formatted(repaired.group().offset(repaired.input())));
+    PROOF.observed(
+        "an application that commits `nextOffsets()` forwarded two records and, after a restart, forwarded both again; the group's offset stayed at %d"
+            .formatted(wrong.group().offset(wrong.input())),
+        "each record was written once, and the offset moved on to %d"
+            .formatted(repaired.group().offset(repaired.input())));
   }
 
   private static Run runsWith(Class<?> interceptor) {

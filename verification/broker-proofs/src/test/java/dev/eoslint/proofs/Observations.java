@@ -15,7 +15,7 @@ final class Observations {
 
   private static final String HEADER = "rule\tkafka\tobserved\twith the fix";
   private static final String HOW_TO_UPDATE =
-      "Write it anew with: mvn -pl verification/broker-proofs -am verify -Dproofs.all -Dproofs.update";
+      "Write it anew with: mvn -Pverification -pl verification/broker-proofs -am verify -Dfull -Dproofs.update";
 
   private static final Comparator<Observation> ORDER =
       Comparator.comparing(Observation::rule).thenComparing(Observation::kafka);

@@ -1,7 +1,6 @@
 package dev.eoslint.proofs;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.eoslint.analyzer.rule.RuleDescription;
 import dev.eoslint.rules.BuiltInRules;
@@ -40,11 +39,7 @@ final class ObservationsTest {
   @ParameterizedTest
   @MethodSource("observations")
   void anObservationHasItsProof(Observation observation) {
-    StringBuilder test = new StringBuilder("dev.eoslint.proofs.");
-    for (String word : observation.rule().split("-", -1)) {
-      test.append(Character.toUpperCase(word.charAt(0))).append(word.substring(1));
-    }
-    assertThatCode(() -> Class.forName(test.append("Test").toString())).doesNotThrowAnyException();
+    assertThat(Proof.declaredFor(observation.rule()).rule()).isEqualTo(observation.rule());
   }
 
   @ParameterizedTest

@@ -13,6 +13,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class OffsetNotIncrementedTest {
 
+  static final Proof PROOF = new Proof("offset-not-incremented", Wrong.class, Repaired.class);
+
   private static final Run WRONG = Run.relaying(Wrong::new, program -> program::relay);
   private static final Run REPAIRED = Run.relaying(Repaired::new, program -> program::relay);
 
@@ -24,9 +26,8 @@ final class OffsetNotIncrementedTest {
 
     assertThat(doubled).containsExactly("o1", "o2", "o2", "o3");
     assertThat(once).containsExactly("o1", "o2", "o3");
-    new Proof("offset-not-incremented", Wrong.class, Repaired.class)
-        .observed(
-            "an application forwarded two records and, after a restart, forwarded the last one again",
-            "each record was written once");
+    PROOF.observed(
+        "an application forwarded two records and, after a restart, forwarded the last one again",
+        "each record was written once");
   }
 }

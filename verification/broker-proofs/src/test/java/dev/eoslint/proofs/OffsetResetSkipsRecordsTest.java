@@ -13,6 +13,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class OffsetResetSkipsRecordsTest {
 
+  static final Proof PROOF = new Proof("offset-reset-skips-records", Wrong.class, Repaired.class);
+
   private static final Run WRONG = Run.working(Wrong::new, program -> program::work);
   private static final Run REPAIRED = Run.working(Repaired::new, program -> program::work);
 
@@ -23,10 +25,9 @@ final class OffsetResetSkipsRecordsTest {
 
     assertThat(lossy).containsExactly("o2", "o4");
     assertThat(complete).containsExactly("o1", "o2", "o1", "o2", "o3", "o4");
-    new Proof("offset-reset-skips-records", Wrong.class, Repaired.class)
-        .observed(
-            "a consumer skipped a record that was written before its first start, and another that was written while it was down and its group lost its offsets, as on expiry",
-            "none was skipped, and the records before the loss of the offsets were processed twice");
+    PROOF.observed(
+        "a consumer skipped a record that was written before its first start, and another that was written while it was down and its group lost its offsets, as on expiry",
+        "none was skipped, and the records before the loss of the offsets were processed twice");
   }
 
   private static List<String> run(Run program, Stage stage) {

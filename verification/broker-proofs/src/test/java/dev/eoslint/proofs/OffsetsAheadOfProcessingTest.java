@@ -13,6 +13,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class OffsetsAheadOfProcessingTest {
 
+  static final Proof PROOF = new Proof("offsets-ahead-of-processing", Wrong.class, Repaired.class);
+
   private static final Run WRONG = Run.relaying(Wrong::new, program -> program::relay);
   private static final Run REPAIRED = Run.relaying(Repaired::new, program -> program::relay);
 
@@ -29,10 +31,9 @@ final class OffsetsAheadOfProcessingTest {
     assertThat(lossy).containsExactly("o1", "o2");
     assertThat(offset).isEqualTo(3);
     assertThat(complete).containsExactly("o1", "o2", "o3");
-    new Proof("offsets-ahead-of-processing", Wrong.class, Repaired.class)
-        .observed(
-            "a loop polled three records and ended after two, but committed offset %d, so the third was lost"
-                .formatted(offset),
-            "all three were written");
+    PROOF.observed(
+        "a loop polled three records and ended after two, but committed offset %d, so the third was lost"
+            .formatted(offset),
+        "all three were written");
   }
 }

@@ -17,6 +17,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class OffsetsAssumedContiguousTest {
 
+  static final Proof PROOF = new Proof("offsets-assumed-contiguous", Wrong.class, Repaired.class);
+
   @Test
   void readersHangAtOffsetsWithoutARecord(Broker broker) {
     Topic tides = broker.createTopic(Wrong.TIDES);
@@ -43,10 +45,9 @@ final class OffsetsAssumedContiguousTest {
       assertThat(loaded).containsExactly("t1", "t3");
       assertThat(followed).containsExactly("t1", "t3");
     }
-    new Proof("offsets-assumed-contiguous", Wrong.class, Repaired.class)
-        .observed(
-            "a topic held two committed transactions and an aborted one; a reader that waited for a record at its end never finished, and one with a seek before each poll never got past the first",
-            "both read all committed records");
+    PROOF.observed(
+        "a topic held two committed transactions and an aborted one; a reader that waited for a record at its end never finished, and one with a seek before each poll never got past the first",
+        "both read all committed records");
   }
 
   private static void fill(Topic topic, Consumer<List<String>> publish) {

@@ -13,6 +13,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class OffsetsForForeignGroupTest {
 
+  static final Proof PROOF = new Proof("offsets-for-foreign-group", Wrong.class, Repaired.class);
+
   private static final Run WRONG = Run.relaying(Wrong::new, program -> program::relay);
   private static final Run REPAIRED = Run.relaying(Repaired::new, program -> program::relay);
 
@@ -27,12 +29,11 @@ final class OffsetsForForeignGroupTest {
     long foreign = broker.group(wrong.group().name() + "-controls").offset(wrong.input());
     assertThat(doubled).containsExactly("o1", "o2", "o1", "o2", "o3");
     assertThat(once).containsExactly("o1", "o2", "o3");
-    new Proof("offsets-for-foreign-group", Wrong.class, Repaired.class)
-        .observed(
-            "an application forwarded two records and, after a restart, forwarded both again; the other group's offset moved on to %d, and that of the consumer's own group stayed at %d"
-                .formatted(foreign, own),
-            "each record was written once, and the offset of the consumer's own group moved on to %d"
-                .formatted(repaired.group().offset(repaired.input())));
+    PROOF.observed(
+        "an application forwarded two records and, after a restart, forwarded both again; the other group's offset moved on to %d, and that of the consumer's own group stayed at %d"
+            .formatted(foreign, own),
+        "each record was written once, and the offset of the consumer's own group moved on to %d"
+            .formatted(repaired.group().offset(repaired.input())));
   }
 
   private static Stage stage(Broker broker, String name) {

@@ -13,6 +13,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class OffsetsNotInTransactionTest {
 
+  static final Proof PROOF = new Proof("offsets-not-in-transaction", Wrong.class, Repaired.class);
+
   private static final Run WRONG = Run.relaying(Wrong::new, program -> program::relay);
   private static final Run REPAIRED = Run.relaying(Repaired::new, program -> program::relay);
 
@@ -25,9 +27,8 @@ final class OffsetsNotInTransactionTest {
 
     assertThat(doubled).containsExactly("o1", "o2", "o1", "o2", "o3");
     assertThat(once).containsExactly("o1", "o2", "o3");
-    new Proof("offsets-not-in-transaction", Wrong.class, Repaired.class)
-        .observed(
-            "an application forwarded two records and, after a restart, forwarded both again",
-            "each record was written once");
+    PROOF.observed(
+        "an application forwarded two records and, after a restart, forwarded both again",
+        "each record was written once");
   }
 }

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class OpenTransactionAbandonedTest {
 
+  static final Proof PROOF = new Proof("open-transaction-abandoned", Wrong.class, Repaired.class);
+
   @Test
   void readersStandStill(Broker broker) {
     Topic stuck = broker.createTopic("open-transaction-abandoned.wrong");
@@ -32,11 +34,10 @@ final class OpenTransactionAbandonedTest {
     List<String> seen = stuck.values(IsolationLevel.READ_COMMITTED);
     assertThat(seen).isEmpty();
     assertThat(moving.committed()).containsExactly("n1");
-    new Proof("open-transaction-abandoned", Wrong.class, Repaired.class)
-        .observed(
-            "an application failed during a transaction and closed its producer, and another producer then wrote a record; a `read_committed` consumer was blocked and received %d of the %d records"
-                .formatted(seen.size(), stuck.values(IsolationLevel.READ_UNCOMMITTED).size()),
-            "`close` aborted the transaction, and the consumer received the other producer's record");
+    PROOF.observed(
+        "an application failed during a transaction and closed its producer, and another producer then wrote a record; a `read_committed` consumer was blocked and received %d of the %d records"
+            .formatted(seen.size(), stuck.values(IsolationLevel.READ_UNCOMMITTED).size()),
+        "`close` aborted the transaction, and the consumer received the other producer's record");
   }
 
   /** Items of which the first is written when the second one makes the program fail. */

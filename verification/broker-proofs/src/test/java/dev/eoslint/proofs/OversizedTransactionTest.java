@@ -16,6 +16,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class OversizedTransactionTest {
 
+  static final Proof PROOF = new Proof("oversized-transaction", Wrong.class, Repaired.class);
+
   private static final String LAST = "2500";
 
   @Test
@@ -51,10 +53,9 @@ final class OversizedTransactionTest {
     assertThat(seenWithRepair).hasSize(2_000);
     assertThat(stuck.committed()).hasSize(2_500);
     assertThat(moving.committed()).hasSize(2_500);
-    new Proof("oversized-transaction", Wrong.class, Repaired.class)
-        .observed(
-            "an application published a table of %s rows; when it reached the last row, a `read_committed` consumer had received %d records"
-                .formatted(LAST, seen.size()),
-            "the consumer had received %d by then".formatted(seenWithRepair.size()));
+    PROOF.observed(
+        "an application published a table of %s rows; when it reached the last row, a `read_committed` consumer had received %d records"
+            .formatted(LAST, seen.size()),
+        "the consumer had received %d by then".formatted(seenWithRepair.size()));
   }
 }

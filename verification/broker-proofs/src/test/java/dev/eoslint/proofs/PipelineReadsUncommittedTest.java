@@ -2,21 +2,23 @@ package dev.eoslint.proofs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.eoslint.analyzer.check.CheckException;
+import dev.eoslint.proofs.programs.pipelinereadsuncommitted.Fixed;
 import dev.eoslint.proofs.programs.pipelinereadsuncommitted.Repaired;
 import dev.eoslint.proofs.programs.pipelinereadsuncommitted.Wrong;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
 
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 final class PipelineReadsUncommittedTest {
+
+  static final Proof PROOF = new Proof("pipeline-reads-uncommitted", Wrong.class, Repaired.class);
 
   private static final Run WRONG = Run.relaying(Wrong::new, program -> program::relay);
   private static final Run REPAIRED = Run.relaying(Repaired::new, program -> program::relay);
+  private static final Run FIXED = Run.relaying(Fixed::new, program -> program::relay);
 
   @Test
   void abortedRecordsBecomeCommittedResults(Broker broker) {
@@ -25,18 +27,14 @@ final class PipelineReadsUncommittedTest {
 
     assertThat(wrong).containsExactly("a1", "a2", "c1");
     assertThat(repaired).containsExactly("c1");
-    new Proof("pipeline-reads-uncommitted", Wrong.class, Repaired.class)
-        .observed(
-            "the input held two aborted records and a committed one, and the pipeline committed results for all three",
-            "it committed a result only for the committed record");
+    PROOF.observed(
+        "the input held two aborted records and a committed one, and the pipeline committed results for all three",
+        "it committed a result only for the committed record");
   }
 
   @Test
-  void theAutomaticFixSkipsAbortedRecords(Broker broker, @TempDir Path project)
-      throws IOException, CheckException {
-    Run fixed = FixedProgram.relaying(Wrong.class, project);
-
-    assertThat(run(Stage.of(broker, "pipeline-reads-uncommitted.fixed"), fixed))
+  void theAutomaticFixSkipsAbortedRecords(Broker broker) {
+    assertThat(run(Stage.of(broker, "pipeline-reads-uncommitted.fixed"), FIXED))
         .containsExactly("c1");
   }
 

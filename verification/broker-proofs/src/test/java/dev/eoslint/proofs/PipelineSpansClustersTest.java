@@ -14,6 +14,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class PipelineSpansClustersTest {
 
+  static final Proof PROOF = new Proof("pipeline-spans-clusters", Wrong.class, Repaired.class);
+
   private static final Run WRONG =
       Run.relaying((brokers, group) -> new Wrong(group), program -> program::relay);
   private static final Run REPAIRED =
@@ -38,14 +40,11 @@ final class PipelineSpansClustersTest {
       assertThat(output.committed()).isEmpty();
       assertThat(wrong.group().offset(wrong.input())).isZero();
       assertThat(repaired.output().committed()).containsExactly("o1", "o2");
-      new Proof("pipeline-spans-clusters", Wrong.class, Repaired.class)
-          .observed(
-              "with the input topic on both clusters, `sendOffsetsToTransaction` threw a `%s`, %d records were committed, and the group's offset stayed at %d"
-                  .formatted(
-                      Text.of(refusal),
-                      output.committed().size(),
-                      wrong.group().offset(wrong.input())),
-              "both records were written to the cluster of the input");
+      PROOF.observed(
+          "with the input topic on both clusters, `sendOffsetsToTransaction` threw a `%s`, %d records were committed, and the group's offset stayed at %d"
+              .formatted(
+                  Text.of(refusal), output.committed().size(), wrong.group().offset(wrong.input())),
+          "both records were written to the cluster of the input");
     } finally {
       System.clearProperty(ORDERS);
       System.clearProperty(BILLING);

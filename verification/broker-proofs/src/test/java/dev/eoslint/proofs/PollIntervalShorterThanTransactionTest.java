@@ -15,6 +15,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class PollIntervalShorterThanTransactionTest {
 
+  static final Proof PROOF =
+      new Proof("poll-interval-shorter-than-transaction", Wrong.class, Repaired.class);
+
   private static final Run WRONG = Run.relaying(Wrong::new, program -> program::relay);
   private static final Run REPAIRED = Run.relaying(Repaired::new, program -> program::relay);
 
@@ -32,10 +35,9 @@ final class PollIntervalShorterThanTransactionTest {
     assertThat(refusal).isInstanceOf(CommitFailedException.class);
     assertThat(wrong.output().committed()).isEmpty();
     assertThat(repaired.output().committed()).containsExactly("o1");
-    new Proof("poll-interval-shorter-than-transaction", Wrong.class, Repaired.class)
-        .observed(
-            "a batch took longer than `max.poll.interval.ms`, the consumer was removed from its group, and `sendOffsetsToTransaction` threw a `%s`"
-                .formatted(Text.of(refusal)),
-            "the same batch was committed");
+    PROOF.observed(
+        "a batch took longer than `max.poll.interval.ms`, the consumer was removed from its group, and `sendOffsetsToTransaction` threw a `%s`"
+            .formatted(Text.of(refusal)),
+        "the same batch was committed");
   }
 }

@@ -16,6 +16,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class ProducerNotClosedTest {
 
+  static final Proof PROOF =
+      new Proof("producer-not-closed", Wrong.class, Repaired.class)
+          .alsoReportedBy("unchecked-send");
+
   @Test
   void theRecordsEndWithTheProcess(Broker broker) throws IOException, InterruptedException {
     Topic empty = broker.createTopic("producer-not-closed.wrong");
@@ -28,12 +32,10 @@ final class ProducerNotClosedTest {
     assertThat(endOfRepaired).isZero();
     assertThat(full.committed()).containsExactly("t1", "t2", "t3");
     // Without the close, nothing waits for the sends either.
-    new Proof("producer-not-closed", Wrong.class, Repaired.class)
-        .alsoReportedBy("unchecked-send")
-        .observed(
-            "an application sent three records and exited without an error, and the topic held %d records"
-                .formatted(empty.end()),
-            "the topic held all three");
+    PROOF.observed(
+        "an application sent three records and exited without an error, and the topic held %d records"
+            .formatted(empty.end()),
+        "the topic held all three");
   }
 
   /** Runs a program in a process of its own, and returns the code that it ends with. */

@@ -12,6 +12,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class ProducerPerTransactionTest {
 
+  static final Proof PROOF = new Proof("producer-per-transaction", Wrong.class, Repaired.class);
+
   private static final Run WRONG = Run.relaying(Wrong::new, program -> program::relay);
   private static final Run REPAIRED = Run.relaying(Repaired::new, program -> program::relay);
 
@@ -22,11 +24,10 @@ final class ProducerPerTransactionTest {
 
     assertThat(raised).isEqualTo(5);
     assertThat(raisedWithRepair).isEqualTo(3);
-    new Proof("producer-per-transaction", Wrong.class, Repaired.class)
-        .observed(
-            "three records were forwarded, each in its own transaction; the coordinator raised the producer epoch %d times, for each commit and for each further producer"
-                .formatted(raised),
-            "it raised the epoch %d times, once for each commit".formatted(raisedWithRepair));
+    PROOF.observed(
+        "three records were forwarded, each in its own transaction; the coordinator raised the producer epoch %d times, for each commit and for each further producer"
+            .formatted(raised),
+        "it raised the epoch %d times, once for each commit".formatted(raisedWithRepair));
   }
 
   private static int epochAfter(Broker broker, Run program, String name) {

@@ -17,6 +17,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class ProducerReusedAfterFatalErrorTest {
 
+  static final Proof PROOF =
+      new Proof("producer-reused-after-fatal-error", Wrong.class, Repaired.class)
+          .alsoReportedBy("unchecked-send");
+
   @Test
   void everyFurtherCallFails(Broker broker) {
     Topic topic = broker.createTopic("producer-reused-after-fatal-error.wrong");
@@ -47,12 +51,10 @@ final class ProducerReusedAfterFatalErrorTest {
     assertThat(log).hasSize(3);
     assertThat(topic.committed()).containsExactly("m1");
     assertThat(repairedTopic.committed()).containsExactly("m1", "m2", "m3", "m4");
-    new Proof("producer-reused-after-fatal-error", Wrong.class, Repaired.class)
-        .alsoReportedBy("unchecked-send")
-        .observed(
-            "after the producer was fenced, all %d further transactions failed, so only the first of four records was written"
-                .formatted(log.size()),
-            "the application stopped at the first failure, and after a restart all four were written");
+    PROOF.observed(
+        "after the producer was fenced, all %d further transactions failed, so only the first of four records was written"
+            .formatted(log.size()),
+        "the application stopped at the first failure, and after a restart all four were written");
   }
 
   private static Iterable<String> lazily(Runnable takeover) {

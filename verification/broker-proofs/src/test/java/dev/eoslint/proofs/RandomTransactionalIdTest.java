@@ -16,6 +16,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class RandomTransactionalIdTest {
 
+  static final Proof PROOF = new Proof("random-transactional-id", Wrong.class, Repaired.class);
+
   @Test
   void thePredecessorIsNotFenced(Broker broker) {
     Topic doubledTopic = broker.createTopic("random-transactional-id.wrong");
@@ -38,12 +40,11 @@ final class RandomTransactionalIdTest {
     List<String> kept = broker.transactionalIds("random-transactional-id.repaired");
     assertThat(leaked).hasSize(2);
     assertThat(kept).hasSize(1);
-    new Proof("random-transactional-id", Wrong.class, Repaired.class)
-        .observed(
-            "a restarted instance took over while the old one was in a transaction; the old one could still commit, so each record was written %d times, and the two starts left %d transactional ids on the broker"
-                .formatted(doubled.size() / once.size(), leaked.size()),
-            "the old instance was fenced, each record was written once, and the broker kept %d id"
-                .formatted(kept.size()));
+    PROOF.observed(
+        "a restarted instance took over while the old one was in a transaction; the old one could still commit, so each record was written %d times, and the two starts left %d transactional ids on the broker"
+            .formatted(doubled.size() / once.size(), leaked.size()),
+        "the old instance was fenced, each record was written once, and the broker kept %d id"
+            .formatted(kept.size()));
   }
 
   private static Iterable<String> lazily(Runnable takeover) {

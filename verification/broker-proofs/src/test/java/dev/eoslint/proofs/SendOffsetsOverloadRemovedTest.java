@@ -16,7 +16,7 @@ final class SendOffsetsOverloadRemovedTest {
   private static final Path WRONG = Repository.sourceFor39("sendoffsetsoverloadremoved.Wrong");
   private static final Path REPAIRED =
       Repository.sourceFor39("sendoffsetsoverloadremoved.Repaired");
-  private static final Proof PROOF = new Proof("send-offsets-overload-removed", WRONG, REPAIRED);
+  static final Proof PROOF = new Proof("send-offsets-overload-removed", WRONG, REPAIRED);
   private static final Clients CLIENTS = Clients.of39();
 
   @Test

@@ -14,6 +14,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class SendOutsideTransactionTest {
 
+  static final Proof PROOF = new Proof("send-outside-transaction", Wrong.class, Repaired.class);
+
   @Test
   void theNextTransactionCommitsTheRejectedRecord(Broker broker) {
     Topic surprised = broker.createTopic("send-outside-transaction.wrong");
@@ -37,10 +39,9 @@ final class SendOutsideTransactionTest {
     assertThat(before).containsExactly("o1");
     assertThat(after).containsExactly("o1", "express o1", "o2");
     assertThat(expected.committed()).containsExactly("o1", "express o1", "o2");
-    new Proof("send-outside-transaction", Wrong.class, Repaired.class)
-        .observed(
-            "a `send` between two transactions threw an `%s`, but its record was still written as part of the next transaction"
-                .formatted(Text.of(rejection)),
-            "the record was written in the transaction that it belongs to");
+    PROOF.observed(
+        "a `send` between two transactions threw an `%s`, but its record was still written as part of the next transaction"
+            .formatted(Text.of(rejection)),
+        "the record was written in the transaction that it belongs to");
   }
 }

@@ -16,6 +16,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class ShareConsumerInTransactionTest {
 
+  static final Proof PROOF =
+      new Proof("share-consumer-in-transaction", Wrong.class, Repaired.class);
+
   @Test
   void theRecordIsDeliveredAgain(Broker broker) {
     Stage wrong = Stage.of(broker, "share-consumer-in-transaction.wrong");
@@ -26,10 +29,9 @@ final class ShareConsumerInTransactionTest {
 
     assertThat(doubled).containsExactly("o1", "o1", "o2");
     assertThat(once).containsExactly("o1", "o2");
-    new Proof("share-consumer-in-transaction", Wrong.class, Repaired.class)
-        .observed(
-            "an application stopped right after it had committed a transaction; after a restart, the record was redelivered and written again",
-            "each record was written once");
+    PROOF.observed(
+        "an application stopped right after it had committed a transaction; after a restart, the record was redelivered and written again",
+        "each record was written once");
   }
 
   /** Runs a program that ends after its first commit, and then again with one more record. */

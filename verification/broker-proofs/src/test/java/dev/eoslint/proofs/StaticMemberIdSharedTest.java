@@ -14,6 +14,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class StaticMemberIdSharedTest {
 
+  static final Proof PROOF = new Proof("static-member-id-shared", Wrong.class, Repaired.class);
+
   @Test
   void oneInstanceFencesTheOther(Broker broker) {
     Topic topic = broker.createTopic("static-member-id-shared");
@@ -41,9 +43,8 @@ final class StaticMemberIdSharedTest {
     }
 
     assertThat(members).isEqualTo(2);
-    new Proof("static-member-id-shared", Wrong.class, Repaired.class)
-        .observed(
-            "of two running instances, one failed with a `FencedInstanceIdException`",
-            "both ran, and the group had %d members".formatted(members));
+    PROOF.observed(
+        "of two running instances, one failed with a `FencedInstanceIdException`",
+        "both ran, and the group had %d members".formatted(members));
   }
 }

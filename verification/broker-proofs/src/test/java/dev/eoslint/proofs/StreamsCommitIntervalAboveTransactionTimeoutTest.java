@@ -16,6 +16,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class StreamsCommitIntervalAboveTransactionTimeoutTest {
 
+  static final Proof PROOF =
+      new Proof("streams-commit-interval-above-transaction-timeout", Wrong.class, Repaired.class);
+
   @Test
   void theApplicationIsNotMade(Broker broker, @TempDir Path folder) {
     Stage stage = Stage.of(broker, "streams-commit-interval-above-transaction-timeout", "r1");
@@ -25,9 +28,8 @@ final class StreamsCommitIntervalAboveTransactionTimeoutTest {
 
     assertThat(refusal).isInstanceOf(IllegalArgumentException.class);
     assertThat(stage.output().committed()).containsExactly("r1");
-    new Proof("streams-commit-interval-above-transaction-timeout", Wrong.class, Repaired.class)
-        .observed(
-            "creating the application threw an `%s`".formatted(Text.of(refusal)),
-            "the application started and committed its results");
+    PROOF.observed(
+        "creating the application threw an `%s`".formatted(Text.of(refusal)),
+        "the application started and committed its results");
   }
 }

@@ -15,6 +15,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class StreamsEosIsolationBypassedTest {
 
+  static final Proof PROOF =
+      new Proof("streams-eos-isolation-bypassed", Wrong.class, Repaired.class);
+
   @Test
   void abortedRecordsBecomeCommittedResults(Broker broker, @TempDir Path folder) {
     Stage wrong = Stage.of(broker, "streams-eos-isolation-bypassed.wrong");
@@ -24,9 +27,8 @@ final class StreamsEosIsolationBypassedTest {
 
     assertThat(all).containsExactly("a1", "c1");
     assertThat(some).containsExactly("c1");
-    new Proof("streams-eos-isolation-bypassed", Wrong.class, Repaired.class)
-        .observed(
-            "the input held one aborted and one committed record, and the application committed results for both",
-            "it committed a result only for the committed record");
+    PROOF.observed(
+        "the input held one aborted and one committed record, and the application committed results for both",
+        "it committed a result only for the committed record");
   }
 }

@@ -16,6 +16,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class StreamsEosProducerWeakenedTest {
 
+  static final Proof PROOF =
+      new Proof("streams-eos-producer-weakened", Wrong.class, Repaired.class);
+
   @Test
   void theApplicationIsNotMade(Broker broker, @TempDir Path folder) {
     Stage stage = Stage.of(broker, "streams-eos-producer-weakened", "r1");
@@ -24,9 +27,8 @@ final class StreamsEosProducerWeakenedTest {
 
     assertThat(refusal).isInstanceOf(ConfigException.class);
     assertThat(stage.output().committed()).containsExactly("r1");
-    new Proof("streams-eos-producer-weakened", Wrong.class, Repaired.class)
-        .observed(
-            "creating the application threw a `%s`".formatted(Text.of(refusal)),
-            "the application started and committed its results");
+    PROOF.observed(
+        "creating the application threw a `%s`".formatted(Text.of(refusal)),
+        "the application started and committed its results");
   }
 }

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class StreamsExternalEffectTest {
 
+  static final Proof PROOF = new Proof("streams-external-effect", Wrong.class, Repaired.class);
+
   @Test
   void theCallIsMadeAgain(Broker broker, @TempDir Path folder) {
     Stage wrong = Stage.of(broker, "streams-external-effect.wrong", "p1", "p2");
@@ -51,9 +53,8 @@ final class StreamsExternalEffectTest {
     assertThat(wrong.output().committed()).containsExactly("p1", "p2");
     assertThat(once).containsExactly("p1", "p2");
     assertThat(repaired.output().committed()).containsExactly("p1", "p2");
-    new Proof("streams-external-effect", Wrong.class, Repaired.class)
-        .observed(
-            "a task failed once and processed its record again; each result was written once, but the HTTP call for that record was made twice",
-            "after one failure before the call and one after it, the server had executed each request once");
+    PROOF.observed(
+        "a task failed once and processed its record again; each result was written once, but the HTTP call for that record was made twice",
+        "after one failure before the call and one after it, the server had executed each request once");
   }
 }

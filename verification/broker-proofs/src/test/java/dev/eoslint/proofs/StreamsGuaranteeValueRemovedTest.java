@@ -16,6 +16,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class StreamsGuaranteeValueRemovedTest {
 
+  static final Proof PROOF =
+      new Proof("streams-guarantee-value-removed", Wrong.class, Repaired.class);
+
   @Test
   void theApplicationIsNotMade(Broker broker, @TempDir Path folder) {
     Stage stage = Stage.of(broker, "streams-guarantee-value-removed", "r1");
@@ -24,10 +27,9 @@ final class StreamsGuaranteeValueRemovedTest {
 
     assertThat(refusal).isInstanceOf(ConfigException.class);
     assertThat(stage.output().committed()).containsExactly("r1");
-    new Proof("streams-guarantee-value-removed", Wrong.class, Repaired.class)
-        .observed(
-            "with `processing.guarantee=exactly_once`, creating the application threw a `%s`"
-                .formatted(Text.of(refusal)),
-            "the application started and committed its results");
+    PROOF.observed(
+        "with `processing.guarantee=exactly_once`, creating the application threw a `%s`"
+            .formatted(Text.of(refusal)),
+        "the application started and committed its results");
   }
 }

@@ -14,6 +14,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class StreamsInternalTopicsUnderReplicatedTest {
 
+  static final Proof PROOF =
+      new Proof("streams-internal-topics-under-replicated", Wrong.class, Repaired.class);
+
   @Test
   void theStateIsGone(@TempDir Path folder) {
     try (Cluster cluster = Cluster.start(Repository.serverPropertiesOf(Wrong.class, ""))) {
@@ -24,11 +27,10 @@ final class StreamsInternalTopicsUnderReplicatedTest {
 
       assertThat(wrong).isEqualTo(new Outcome(1, false));
       assertThat(repaired).isEqualTo(new Outcome(3, true));
-      new Proof("streams-internal-topics-under-replicated", Wrong.class, Repaired.class)
-          .observed(
-              "a changelog topic had %d replica; when one of three brokers stopped, it had no leader and could not be read"
-                  .formatted(wrong.copies()),
-              "it had %d replicas, and another broker took over".formatted(repaired.copies()));
+      PROOF.observed(
+          "a changelog topic had %d replica; when one of three brokers stopped, it had no leader and could not be read"
+              .formatted(wrong.copies()),
+          "it had %d replicas, and another broker took over".formatted(repaired.copies()));
     }
   }
 

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class StreamsOverrideIgnoredTest {
 
+  static final Proof PROOF = new Proof("streams-override-ignored", Wrong.class, Repaired.class);
+
   @Test
   void theSettingHasNoEffect(Broker broker, @TempDir Path folder) {
     Stage wrong = Stage.of(broker, "streams-override-ignored.wrong");
@@ -24,9 +26,8 @@ final class StreamsOverrideIgnoredTest {
 
     assertThat(with).containsExactly("c1");
     assertThat(without).containsExactly("c1");
-    new Proof("streams-override-ignored", Wrong.class, Repaired.class)
-        .observed(
-            "the input held one aborted and one committed record; despite `isolation.level=read_uncommitted`, only the committed record got a result",
-            "the output was the same");
+    PROOF.observed(
+        "the input held one aborted and one committed record; despite `isolation.level=read_uncommitted`, only the committed record got a result",
+        "the output was the same");
   }
 }

@@ -15,6 +15,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class StreamsRecordsDroppedOnErrorTest {
 
+  static final Proof PROOF =
+      new Proof("streams-records-dropped-on-error", Wrong.class, Repaired.class);
+
   @Test
   void theRecordIsLost(Broker broker, @TempDir Path folder) {
     Stage wrong = Stage.of(broker, "streams-records-dropped-on-error.wrong", "o1", "o2", "o3");
@@ -36,10 +39,9 @@ final class StreamsRecordsDroppedOnErrorTest {
     assertThat(lossy).containsExactly("o1", "o3");
     assertThat(offset).isEqualTo(3);
     assertThat(complete).containsExactly("o1", "o2", "o3");
-    new Proof("streams-records-dropped-on-error", Wrong.class, Repaired.class)
-        .observed(
-            "the second of three records could not be deserialized and was dropped, and the group's offset moved on to %d"
-                .formatted(offset),
-            "the application stopped, and once it could read the record, all three reached the output");
+    PROOF.observed(
+        "the second of three records could not be deserialized and was dropped, and the group's offset moved on to %d"
+            .formatted(offset),
+        "the application stopped, and once it could read the record, all three reached the output");
   }
 }

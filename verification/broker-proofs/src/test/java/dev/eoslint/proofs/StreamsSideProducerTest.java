@@ -20,6 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class StreamsSideProducerTest {
 
+  static final Proof PROOF = new Proof("streams-side-producer", Wrong.class, Repaired.class);
+
   @Test
   void theRecordIsWrittenAgain(Broker broker, @TempDir Path folder) {
     Stage wrong = Stage.of(broker, "streams-side-producer.wrong", "r1", "r2");
@@ -52,10 +54,9 @@ final class StreamsSideProducerTest {
     assertThat(results).containsExactly("r1", "r2");
     assertThat(doubled).containsExactly("r1", "r1", "r2");
     assertThat(once).containsExactly("r1", "r2");
-    new Proof("streams-side-producer", Wrong.class, Repaired.class)
-        .observed(
-            "a task failed once and processed its record again; each result was written once, but the separate producer wrote that record twice",
-            "every record was written once");
+    PROOF.observed(
+        "a task failed once and processed its record again; each result was written once, but the separate producer wrote that record twice",
+        "every record was written once");
   }
 
   private static Producer<String, String> producer(Broker broker) {

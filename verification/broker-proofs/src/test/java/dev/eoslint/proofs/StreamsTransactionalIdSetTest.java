@@ -15,6 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class StreamsTransactionalIdSetTest {
 
+  static final Proof PROOF = new Proof("streams-transactional-id-set", Wrong.class, Repaired.class);
+
   @Test
   void theApplicationFails(Broker broker, @TempDir Path folder) {
     Stage stage = Stage.of(broker, "streams-transactional-id-set", "r1");
@@ -25,10 +27,8 @@ final class StreamsTransactionalIdSetTest {
     assertThat(failure).hasCauseInstanceOf(IllegalStateException.class);
     assertThat(nothing).isEmpty();
     assertThat(stage.output().committed()).containsExactly("r1");
-    new Proof("streams-transactional-id-set", Wrong.class, Repaired.class)
-        .observed(
-            "the application failed at its first record with an `%s`"
-                .formatted(Text.ofCause(failure)),
-            "the application ran and committed its results");
+    PROOF.observed(
+        "the application failed at its first record with an `%s`".formatted(Text.ofCause(failure)),
+        "the application ran and committed its results");
   }
 }

@@ -16,6 +16,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class TransactionAcrossRebalanceTest {
 
+  static final Proof PROOF = new Proof("transaction-across-rebalance", Wrong.class, Repaired.class);
+
   private static final Run WRONG =
       Run.relaying(
           (brokers, group) -> new Wrong(brokers, group, "first"), program -> program::relay);
@@ -36,11 +38,10 @@ final class TransactionAcrossRebalanceTest {
     assertThat(doubled).containsExactly("o1", "o1", "o2");
     assertThat(refusal).isInstanceOf(CommitFailedException.class);
     assertThat(once).containsExactly("o1", "o2");
-    new Proof("transaction-across-rebalance", Wrong.class, Repaired.class)
-        .observed(
-            "a consumer was removed from its group during a transaction, and another one took over its record; the first rejoined at its next poll and committed, so that record was written twice",
-            "the first consumer's transaction failed with a `%s`, and after a restart each record was written once"
-                .formatted(Text.of(refusal)));
+    PROOF.observed(
+        "a consumer was removed from its group during a transaction, and another one took over its record; the first rejoined at its next poll and committed, so that record was written twice",
+        "the first consumer's transaction failed with a `%s`, and after a restart each record was written once"
+            .formatted(Text.of(refusal)));
   }
 
   private static Conversion replacedAtO1(Stage stage) {

@@ -14,6 +14,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class TransactionCallOutOfOrderTest {
 
+  static final Proof PROOF =
+      new Proof("transaction-call-out-of-order", Wrong.class, Repaired.class);
+
   @Test
   void aCommittedTransactionLooksLikeAFailure(Broker broker) {
     Topic doubled = broker.createTopic("transaction-call-out-of-order.wrong");
@@ -33,10 +36,9 @@ final class TransactionCallOutOfOrderTest {
     assertThat(first).isInstanceOf(IllegalStateException.class);
     assertThat(doubled.committed()).containsExactly("o1", "o1");
     assertThat(once.committed()).containsExactly("o1");
-    new Proof("transaction-call-out-of-order", Wrong.class, Repaired.class)
-        .observed(
-            "an abort after a successful commit threw an `%s`; the caller tried again, so the record was written twice"
-                .formatted(Text.of(first)),
-            "the record was written once");
+    PROOF.observed(
+        "an abort after a successful commit threw an `%s`; the caller tried again, so the record was written twice"
+            .formatted(Text.of(first)),
+        "the record was written once");
   }
 }

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class TransactionNotCompletedTest {
 
+  static final Proof PROOF = new Proof("transaction-not-completed", Wrong.class, Repaired.class);
+
   @Test
   void readersStandStill(Broker broker) {
     Topic stuck = broker.createTopic("transaction-not-completed.wrong");
@@ -40,10 +42,9 @@ final class TransactionNotCompletedTest {
     assertThat(seen).isEmpty();
     assertThat(next).isInstanceOf(IllegalStateException.class);
     assertThat(seenWithRepair).containsExactly("n1", "o2", "i1");
-    new Proof("transaction-not-completed", Wrong.class, Repaired.class)
-        .observed(
-            "a transaction was left open, and another producer then wrote a record; a `read_committed` consumer was blocked and received %d of the 2 records, and the next `beginTransaction` threw an `%s`"
-                .formatted(seen.size(), Text.of(next)),
-            "the consumer received the other producer's record, and the next transaction committed");
+    PROOF.observed(
+        "a transaction was left open, and another producer then wrote a record; a `read_committed` consumer was blocked and received %d of the 2 records, and the next `beginTransaction` threw an `%s`"
+            .formatted(seen.size(), Text.of(next)),
+        "the consumer received the other producer's record, and the next transaction committed");
   }
 }

@@ -14,6 +14,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class TransactionOutlivesTimeoutTest {
 
+  static final Proof PROOF = new Proof("transaction-outlives-timeout", Wrong.class, Repaired.class);
+
   @Test
   void theCoordinatorAborts(Broker broker) throws InterruptedException {
     Topic empty = broker.createTopic("transaction-outlives-timeout.wrong");
@@ -37,11 +39,10 @@ final class TransactionOutlivesTimeoutTest {
     assertThat(failure).isInstanceOf(InvalidTxnStateException.class);
     assertThat(empty.committed()).isEmpty();
     assertThat(written.committed()).containsExactly("a1");
-    new Proof("transaction-outlives-timeout", Wrong.class, Repaired.class)
-        .observed(
-            "a transaction stayed open for longer than `transaction.timeout.ms=2000`; the coordinator aborted it, and the commit threw an `%s`"
-                .formatted(Text.of(failure)),
-            "the wait came before the first send, and the record was committed");
+    PROOF.observed(
+        "a transaction stayed open for longer than `transaction.timeout.ms=2000`; the coordinator aborted it, and the commit threw an `%s`"
+            .formatted(Text.of(failure)),
+        "the wait came before the first send, and the record was committed");
   }
 
   /** Returns whether a record and the mark that it is aborted are written. */

@@ -14,6 +14,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class TransactionTimeoutOutOfRangeTest {
 
+  static final Proof PROOF =
+      new Proof("transaction-timeout-out-of-range", Wrong.class, Repaired.class);
+
   @Test
   void theCoordinatorRefuses(Broker broker) {
     Topic topic = broker.createTopic("transaction-timeout-out-of-range");
@@ -30,9 +33,7 @@ final class TransactionTimeoutOutOfRangeTest {
 
     assertThat(refusal).isInstanceOf(KafkaException.class);
     assertThat(topic.committed()).containsExactly("v2", "copy of v2");
-    new Proof("transaction-timeout-out-of-range", Wrong.class, Repaired.class)
-        .observed(
-            "`initTransactions` threw a `%s`".formatted(Text.of(refusal)),
-            "the transaction committed");
+    PROOF.observed(
+        "`initTransactions` threw a `%s`".formatted(Text.of(refusal)), "the transaction committed");
   }
 }

@@ -16,6 +16,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class TransactionTimeoutTooLongTest {
 
+  static final Proof PROOF = new Proof("transaction-timeout-too-long", Wrong.class, Repaired.class);
+
   @Test
   void readersStandStill(Broker broker) {
     Topic stuck = broker.createTopic("transaction-timeout-too-long.wrong");
@@ -37,11 +39,10 @@ final class TransactionTimeoutTooLongTest {
     assertThat(seen).isEmpty();
     assertThat(seenWithRepair).containsExactly("n1");
     assertThat(wait).isEqualTo(Duration.ofMinutes(15));
-    new Proof("transaction-timeout-too-long", Wrong.class, Repaired.class)
-        .observed(
-            "a producer crashed during a transaction, and another record followed; a `read_committed` consumer was blocked and received %d records, with the abort not due for %d ms"
-                .formatted(seen.size(), wait.toMillis()),
-            "with `transaction.timeout.ms=2000`, the coordinator aborted the transaction, and the consumer received the record that followed");
+    PROOF.observed(
+        "a producer crashed during a transaction, and another record followed; a `read_committed` consumer was blocked and received %d records, with the abort not due for %d ms"
+            .formatted(seen.size(), wait.toMillis()),
+        "with `transaction.timeout.ms=2000`, the coordinator aborted the transaction, and the consumer received the record that followed");
   }
 
   /** Readings of which the first is written when the program crashes at the second. */

@@ -14,6 +14,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class TransactionalApiWithoutIdTest {
 
+  static final Proof PROOF = new Proof("transactional-api-without-id", Wrong.class, Repaired.class);
+
   @Test
   void nothingCanBegin(Broker broker) {
     Topic empty = broker.createTopic("transactional-api-without-id.wrong");
@@ -30,10 +32,9 @@ final class TransactionalApiWithoutIdTest {
     assertThat(refusal).isInstanceOf(IllegalStateException.class);
     assertThat(empty.end()).isZero();
     assertThat(written.committed()).containsExactly("o1", "o2");
-    new Proof("transactional-api-without-id", Wrong.class, Repaired.class)
-        .observed(
-            "`initTransactions` threw an `%s`, and the topic held %d records"
-                .formatted(Text.of(refusal), empty.end()),
-            "both records were written");
+    PROOF.observed(
+        "`initTransactions` threw an `%s`, and the topic held %d records"
+            .formatted(Text.of(refusal), empty.end()),
+        "both records were written");
   }
 }

@@ -19,6 +19,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class TransactionalIdReusedAcrossFilesTest {
 
+  static final Proof PROOF =
+      Proof.of(
+          "transactional-id-reused-across-files",
+          List.of(WrongOrders.class, WrongInvoices.class),
+          List.of(RepairedOrders.class, RepairedInvoices.class));
+
   private static final List<String> ORDERS = List.of("o1");
   private static final List<String> INVOICES = List.of("i1");
 
@@ -43,13 +49,9 @@ final class TransactionalIdReusedAcrossFilesTest {
 
     assertThat(lossy.committed()).containsExactly("o1");
     assertThat(complete.committed()).containsExactly("o1", "i1");
-    Proof.of(
-            "transactional-id-reused-across-files",
-            List.of(WrongOrders.class, WrongInvoices.class),
-            List.of(RepairedOrders.class, RepairedInvoices.class))
-        .observed(
-            "an order service was fenced when an invoice service started, and fenced that one in turn when it restarted, so the invoice was not written",
-            "both services wrote their records");
+    PROOF.observed(
+        "an order service was fenced when an invoice service started, and fenced that one in turn when it restarted, so the invoice was not written",
+        "both services wrote their records");
   }
 
   private static void assertFenced(ThrowingCallable call) {

@@ -16,6 +16,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class TransactionalIdSharedInProcessTest {
 
+  static final Proof PROOF =
+      new Proof("transactional-id-shared-in-process", Wrong.class, Repaired.class);
+
   @Test
   void onlyTheLastProducerWorks(Broker broker) {
     Topic topic = broker.createTopic("transactional-id-shared-in-process");
@@ -35,9 +38,8 @@ final class TransactionalIdSharedInProcessTest {
         .isInstanceOfAny(InvalidProducerEpochException.class, ProducerFencedException.class);
     assertThat(shared).containsExactly("w1");
     assertThat(separate).containsExactly("w1", "r0", "r1");
-    new Proof("transactional-id-shared-in-process", Wrong.class, Repaired.class)
-        .observed(
-            "of two producers with one id, the first was fenced at its first transaction, and only the second could write",
-            "both could write");
+    PROOF.observed(
+        "of two producers with one id, the first was fenced at its first transaction, and only the second could write",
+        "both could write");
   }
 }

@@ -13,6 +13,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class TransactionalIdWithoutTransactionsTest {
 
+  static final Proof PROOF =
+      new Proof("transactional-id-without-transactions", Wrong.class, Repaired.class);
+
   @Test
   void nothingIsWritten(Broker broker) {
     Topic empty = broker.createTopic("transactional-id-without-transactions.wrong");
@@ -29,10 +32,9 @@ final class TransactionalIdWithoutTransactionsTest {
     assertThat(refusal).isInstanceOf(IllegalStateException.class);
     assertThat(empty.end()).isZero();
     assertThat(written.committed()).containsExactly("o1");
-    new Proof("transactional-id-without-transactions", Wrong.class, Repaired.class)
-        .observed(
-            "`send` threw an `%s`, and the topic held %d records"
-                .formatted(Text.of(refusal), empty.end()),
-            "the record was written");
+    PROOF.observed(
+        "`send` threw an `%s`, and the topic held %d records"
+            .formatted(Text.of(refusal), empty.end()),
+        "the record was written");
   }
 }

@@ -14,6 +14,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class TransactionalProducerConfigConflictTest {
 
+  static final Proof PROOF =
+      new Proof("transactional-producer-config-conflict", Wrong.class, Repaired.class);
+
   @Test
   void theProducerIsNotMade(Broker broker) {
     Topic topic = broker.createTopic("transactional-producer-config-conflict");
@@ -33,9 +36,8 @@ final class TransactionalProducerConfigConflictTest {
 
     assertThat(refusal).isInstanceOf(ConfigException.class);
     assertThat(topic.committed()).containsExactly("v2", "copy of v2");
-    new Proof("transactional-producer-config-conflict", Wrong.class, Repaired.class)
-        .observed(
-            "the producer's constructor threw a `%s`".formatted(Text.of(refusal)),
-            "the producer started and wrote its records");
+    PROOF.observed(
+        "the producer's constructor threw a `%s`".formatted(Text.of(refusal)),
+        "the producer started and wrote its records");
   }
 }

@@ -13,6 +13,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class TransactionalProducerSharedAcrossThreadsTest {
 
+  static final Proof PROOF =
+      new Proof("transactional-producer-shared-across-threads", Wrong.class, Repaired.class)
+          .inBoth("unchecked-send");
+
   @Test
   void oneThreadMeetsTheTransactionOfTheOther(Broker broker) {
     Topic topic = broker.createTopic("transactional-producer-shared-across-threads.wrong");
@@ -38,11 +42,9 @@ final class TransactionalProducerSharedAcrossThreadsTest {
     assertThat(half).hasSize(2);
     assertThat(failuresWithRepair).isEmpty();
     assertThat(all).containsExactlyInAnyOrder("a1", "a2", "b1", "b2");
-    new Proof("transactional-producer-shared-across-threads", Wrong.class, Repaired.class)
-        .inBoth("unchecked-send")
-        .observed(
-            "two threads each wrote an invoice of two items; %d thread got an `%s` from `beginTransaction`, and only %d of the 4 items were written"
-                .formatted(failures.size(), Text.of(failures.get(0)), half.size()),
-            "%d of the 4 items were written".formatted(all.size()));
+    PROOF.observed(
+        "two threads each wrote an invoice of two items; %d thread got an `%s` from `beginTransaction`, and only %d of the 4 items were written"
+            .formatted(failures.size(), Text.of(failures.get(0)), half.size()),
+        "%d of the 4 items were written".formatted(all.size()));
   }
 }

@@ -5,11 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.eoslint.proofs.programs.transactionaltopicreaduncommitted.Repaired;
 import dev.eoslint.proofs.programs.transactionaltopicreaduncommitted.Wrong;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 final class TransactionalTopicReadUncommittedTest {
+
+  static final Proof PROOF =
+      new Proof("transactional-topic-read-uncommitted", Wrong.class, Repaired.class);
 
   @Test
   void readersSeeWhatWasAborted(Broker broker) {
@@ -32,9 +37,8 @@ final class TransactionalTopicReadUncommittedTest {
     List<String> paid = Repaired.takenSeats(broker.bootstrapServers());
     assertThat(taken).containsExactly("1A", "1B", "2C");
     assertThat(paid).containsExactly("2C");
-    new Proof("transactional-topic-read-uncommitted", Wrong.class, Repaired.class)
-        .observed(
-            "the topic held two aborted records and a committed one, and the consumer received all three",
-            "it received only the committed record");
+    PROOF.observed(
+        "the topic held two aborted records and a committed one, and the consumer received all three",
+        "it received only the committed record");
   }
 }

@@ -14,6 +14,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class TwoPhaseCommitFlagWithoutEffectTest {
 
+  static final Proof PROOF =
+      new Proof("two-phase-commit-flag-without-effect", Wrong.class, Repaired.class);
+
   @Test
   void theProducerIsNotMade(Broker broker) {
     Topic topic = broker.createTopic("two-phase-commit-flag-without-effect");
@@ -33,10 +36,9 @@ final class TwoPhaseCommitFlagWithoutEffectTest {
 
     assertThat(refusal).isInstanceOf(ConfigException.class);
     assertThat(topic.committed()).containsExactly("v2", "copy of v2");
-    new Proof("two-phase-commit-flag-without-effect", Wrong.class, Repaired.class)
-        .observed(
-            "with `transaction.timeout.ms` set too, the producer's constructor threw a `%s`"
-                .formatted(Text.of(refusal)),
-            "the producer started and wrote its records");
+    PROOF.observed(
+        "with `transaction.timeout.ms` set too, the producer's constructor threw a `%s`"
+            .formatted(Text.of(refusal)),
+        "the producer started and wrote its records");
   }
 }

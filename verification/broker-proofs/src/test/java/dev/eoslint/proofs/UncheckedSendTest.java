@@ -15,6 +15,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class UncheckedSendTest {
 
+  static final Proof PROOF = new Proof("unchecked-send", Wrong.class, Repaired.class);
+
   @Test
   void nobodyLearnsOfTheLostRecord(Broker broker) {
     List<String> scans = List.of("s1", "s".repeat(5_000), "s3");
@@ -27,9 +29,8 @@ final class UncheckedSendTest {
     List<String> written = silent.committed();
     assertThat(written).containsExactly("s1", "s3");
     assertThat(failure).hasCauseInstanceOf(RecordTooLargeException.class);
-    new Proof("unchecked-send", Wrong.class, Repaired.class)
-        .observed(
-            "the second of three records exceeded `max.request.size`; `flush` and `close` returned normally, and the record was missing from the topic",
-            "the application got a `%s`".formatted(Text.ofCause(failure)));
+    PROOF.observed(
+        "the second of three records exceeded `max.request.size`; `flush` and `close` returned normally, and the record was missing from the topic",
+        "the application got a `%s`".formatted(Text.ofCause(failure)));
   }
 }

@@ -4,30 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import dev.eoslint.analyzer.lint.LintRequest;
-import dev.eoslint.analyzer.lint.LintResult;
-import dev.eoslint.analyzer.lint.LintSettings;
-import dev.eoslint.analyzer.lint.Linter;
-import dev.eoslint.analyzer.model.guarantee.Guarantee;
 import dev.eoslint.proofs.programs.verdicts.CommitThenSend;
 import dev.eoslint.proofs.programs.verdicts.KeyedRequest;
 import dev.eoslint.proofs.programs.verdicts.RequestInTask;
 import dev.eoslint.proofs.programs.verdicts.SendThenCommit;
 import dev.eoslint.proofs.programs.verdicts.Steps;
 import dev.eoslint.proofs.programs.verdicts.TransactionalRelay;
-import dev.eoslint.rules.BuiltInRules;
-import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Poll loops that crash at each step lose and duplicate what their verdicts say. */
 @ExtendWith(BrokerExtension.class)
@@ -40,55 +31,62 @@ final class VerdictsTest {
         throws Exception;
   }
 
-  @TempDir private Path project;
+  /** {@link VerdictsLintTest} expects the same of eoslint. */
+  static final Map<Class<?>, ProvenVerdict> VERDICTS =
+      Map.of(
+          TransactionalRelay.class, ProvenVerdict.EXACTLY_ONCE,
+          KeyedRequest.class, ProvenVerdict.EFFECTIVELY_ONCE,
+          SendThenCommit.class, ProvenVerdict.AT_LEAST_ONCE,
+          CommitThenSend.class, ProvenVerdict.AT_MOST_ONCE,
+          RequestInTask.class, ProvenVerdict.NONE);
 
   @Test
-  void exactlyOnce(Broker broker) throws IOException {
-    CrashOutcome outcome = relay(broker, "exactly-once", new TransactionalRelay()::run);
+  void exactlyOnce(Broker broker) {
+    TransactionalRelay program = new TransactionalRelay();
+    CrashOutcome outcome = relay(broker, "exactly-once", program::run);
 
-    outcome.confirm(lint(TransactionalRelay.class), Guarantee.EXACTLY_ONCE);
+    outcome.confirm(verdictOf(program));
   }
 
   @Test
-  void effectivelyOnce(Broker broker) throws IOException {
-    CrashOutcome outcome = post(broker, "effectively-once", new KeyedRequest()::run);
+  void effectivelyOnce(Broker broker) {
+    KeyedRequest program = new KeyedRequest();
+    CrashOutcome outcome = post(broker, "effectively-once", program::run);
 
-    outcome.confirm(lint(KeyedRequest.class), Guarantee.EFFECTIVELY_ONCE);
+    outcome.confirm(verdictOf(program));
   }
 
   @Test
-  void atLeastOnce(Broker broker) throws IOException {
-    CrashOutcome outcome = relay(broker, "at-least-once", new SendThenCommit()::run);
+  void atLeastOnce(Broker broker) {
+    SendThenCommit program = new SendThenCommit();
+    CrashOutcome outcome = relay(broker, "at-least-once", program::run);
 
-    outcome.confirm(lint(SendThenCommit.class), Guarantee.AT_LEAST_ONCE);
+    outcome.confirm(verdictOf(program));
     assertThat(outcome.duplicated()).containsExactly("sent");
   }
 
   @Test
-  void atMostOnce(Broker broker) throws IOException {
-    CrashOutcome outcome = relay(broker, "at-most-once", new CommitThenSend()::run);
+  void atMostOnce(Broker broker) {
+    CommitThenSend program = new CommitThenSend();
+    CrashOutcome outcome = relay(broker, "at-most-once", program::run);
 
-    outcome.confirm(lint(CommitThenSend.class), Guarantee.AT_MOST_ONCE);
+    outcome.confirm(verdictOf(program));
     assertThat(outcome.lost()).containsExactly("committed");
   }
 
   @Test
-  void none(Broker broker) throws IOException {
-    CrashOutcome outcome = post(broker, "none", new RequestInTask()::run);
+  void none(Broker broker) {
+    RequestInTask program = new RequestInTask();
+    CrashOutcome outcome = post(broker, "none", program::run);
 
-    outcome.confirm(lint(RequestInTask.class), Guarantee.NONE);
+    outcome.confirm(verdictOf(program));
     assertThat(outcome.lost()).containsExactly("task started");
     assertThat(outcome.duplicated()).containsExactly("handed over");
   }
 
-  private LintResult lint(Class<?> program) throws IOException {
-    for (Class<?> type : List.of(program, Steps.class)) {
-      Path copy = project.resolve("src/main/java/" + type.getName().replace('.', '/') + ".java");
-      Files.createDirectories(copy.resolveSibling(""));
-      Files.copy(Repository.sourceOf(type), copy);
-    }
-    return new Linter(BuiltInRules.ruleSet())
-        .lint(new LintRequest(project, List.of(project), LintSettings.defaults()));
+  private static ProvenVerdict verdictOf(Object program) {
+    assertThat(VERDICTS).containsKey(program.getClass());
+    return VERDICTS.get(program.getClass());
   }
 
   private static CrashOutcome relay(Broker broker, String name, Loop<String> loop) {

@@ -13,6 +13,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 final class WeakDefaultsOnOldClientTest {
 
+  static final Proof PROOF = new Proof("weak-defaults-on-old-client", Wrong.class, Repaired.class);
+
   @Test
   void theRecordIsWrittenTwice(Broker broker) {
     Clients clients = Clients.of28();
@@ -22,10 +24,9 @@ final class WeakDefaultsOnOldClientTest {
 
     assertThat(doubled).containsExactly("r1", "r2", "r2");
     assertThat(once).containsExactly("r1", "r2");
-    new Proof("weak-defaults-on-old-client", Wrong.class, Repaired.class)
-        .observedWith(
-            clients,
-            "the broker's response to a send was lost, the client retried, and the record was written twice",
-            "the record was written once");
+    PROOF.observedWith(
+        clients,
+        "the broker's response to a send was lost, the client retried, and the record was written twice",
+        "the record was written once");
   }
 }

@@ -1,6 +1,5 @@
 package dev.eoslint.proofs;
 
-import dev.eoslint.analyzer.lint.LintResult;
 import java.util.List;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -16,11 +15,11 @@ final class BootApplication implements AutoCloseable {
   private final Broker broker;
   private final String name;
   private final JdbcTemplate jdbc;
-  private final LintResult lintResult;
+  private final BootProgram program;
 
   BootApplication(
-      ConfigurableApplicationContext context, Broker broker, String name, LintResult lintResult) {
-    this.lintResult = lintResult;
+      ConfigurableApplicationContext context, Broker broker, String name, BootProgram program) {
+    this.program = program;
     this.context = context;
     this.broker = broker;
     this.name = name;
@@ -33,8 +32,8 @@ final class BootApplication implements AutoCloseable {
     return context.getBean(type);
   }
 
-  LintResult lintResult() {
-    return lintResult;
+  ProvenVerdict declaredVerdict() {
+    return program.verdict().orElseThrow();
   }
 
   Topic topic(String suffix) {

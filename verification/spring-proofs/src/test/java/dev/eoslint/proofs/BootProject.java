@@ -1,54 +1,30 @@
 package dev.eoslint.proofs;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.eoslint.analyzer.lint.LintRequest;
-import dev.eoslint.analyzer.lint.LintResult;
-import dev.eoslint.analyzer.lint.LintSettings;
-import dev.eoslint.analyzer.lint.Linter;
-import dev.eoslint.analyzer.rule.Finding;
-import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.proofs.beans.Boot;
-import dev.eoslint.rules.BuiltInRules;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.NewTopic;
-import org.springframework.boot.SpringApplication;
-import org.springframework.boot.autoconfigure.data.jpa.JpaRepositoriesAutoConfiguration;
-import org.springframework.boot.autoconfigure.orm.jpa.HibernateJpaAutoConfiguration;
-import org.springframework.context.ConfigurableApplicationContext;
 
-/** The sources and properties of a Spring Boot application, which is linted and then started. */
+/** The sources and properties of a Spring Boot application. */
 final class BootProject {
   private static final Path SOURCES = Path.of("src", "test", "java");
   private static final String READ_COMMITTED =
       "spring.kafka.consumer.isolation-level=read_committed";
 
-  private final Broker broker;
-  private final String name = "proof-" + UUID.randomUUID();
   private final List<Class<?>> beans = new ArrayList<>(List.of(Boot.class));
   private final List<String> properties = new ArrayList<>();
   private boolean jpa;
   private Map<String, String> outputConfig = Map.of();
 
-  BootProject(Broker broker, Class<?>... beans) {
-    this.broker = broker;
+  BootProject(Class<?>... beans) {
     this.beans.addAll(List.of(beans));
     properties.addAll(
         List.of(
-            "input=" + name,
-            "group=" + name,
             "spring.main.banner-mode=off",
             "logging.level.root=off",
-            "spring.kafka.bootstrap-servers=" + broker.bootstrapServers(),
-            "spring.kafka.template.default-topic=" + name + "-out",
             "spring.kafka.consumer.auto-offset-reset=earliest",
             READ_COMMITTED,
             "spring.kafka.consumer.fetch-max-wait=20ms",
@@ -96,35 +72,25 @@ final class BootProject {
     return this;
   }
 
-  /** Starts the application, after checking that exactly these rules warn of it. */
-  BootApplication start(String... rules) {
-    Path folder = Machine.temporaryFolder();
-    try {
-      Path file = write(folder);
-      LintResult result = lint(folder);
-      assertThat(warnings(result)).containsExactlyInAnyOrder(rules);
-      createTopics();
-      String excluded =
-          jpa
-              ? ""
-              : HibernateJpaAutoConfiguration.class.getName()
-                  + ","
-                  + JpaRepositoriesAutoConfiguration.class.getName();
-      ConfigurableApplicationContext context =
-          new SpringApplication(beans.toArray(Class<?>[]::new))
-              .run(
-                  "--spring.config.location=" + file.toUri(),
-                  "--spring.autoconfigure.exclude=" + excluded,
-                  "--POD_NAME=" + name);
-      return new BootApplication(context, broker, name, result);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    } finally {
-      Machine.delete(folder);
-    }
+  List<Class<?>> beans() {
+    return List.copyOf(beans);
   }
 
-  private Path write(Path folder) throws IOException {
+  boolean usesJpa() {
+    return jpa;
+  }
+
+  Map<String, String> outputConfig() {
+    return outputConfig;
+  }
+
+  /**
+   * Writes the project into a folder, and returns its properties file.
+   *
+   * @param name the name of its group, and the start of those of its topics
+   * @param addresses the properties that locate other services than the broker
+   */
+  Path write(Path folder, String name, String brokers, String... addresses) throws IOException {
     for (Class<?> bean : beans) {
       String file = bean.getName().replace('.', '/') + ".java";
       Path copy = folder.resolve("src/main/java").resolve(file);
@@ -132,42 +98,13 @@ final class BootProject {
       Path own = SOURCES.resolve(file);
       Files.copy(Files.exists(own) ? own : Repository.sourceOf(bean), copy);
     }
+    List<String> lines = new ArrayList<>(properties);
+    lines.add("input=" + name);
+    lines.add("group=" + name);
+    lines.add("spring.kafka.template.default-topic=" + name + "-out");
+    lines.add("spring.kafka.bootstrap-servers=" + brokers);
+    lines.addAll(List.of(addresses));
     Path resources = Files.createDirectories(folder.resolve("src/main/resources"));
-    return Files.write(resources.resolve("application.properties"), properties);
-  }
-
-  private static LintResult lint(Path folder) {
-    LintResult result =
-        new Linter(BuiltInRules.ruleSet())
-            .lint(
-                new LintRequest(folder, List.of(folder), LintSettings.defaults().withStrict(true)));
-    assertThat(result.incomplete()).as("%s", result.notices()).isFalse();
-    return result;
-  }
-
-  private static List<String> warnings(LintResult result) {
-    return result.unfolded().stream()
-        .filter(finding -> finding.severity() != Severity.INFO)
-        .map(Finding::rule)
-        .distinct()
-        .toList();
-  }
-
-  private void createTopics() {
-    try (Admin admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrapServers()))) {
-      Results.of(
-          admin
-              .createTopics(
-                  List.of(
-                      topic(""),
-                      topic("-retry"),
-                      topic("-dlt"),
-                      topic("-out").configs(outputConfig)))
-              .all());
-    }
-  }
-
-  private NewTopic topic(String suffix) {
-    return new NewTopic(name + suffix, 1, (short) 1);
+    return Files.write(resources.resolve("application.properties"), lines);
   }
 }

@@ -3,7 +3,6 @@ package dev.eoslint.proofs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.eoslint.proofs.beans.DatabaseManager;
 import dev.eoslint.proofs.beans.JpaWithNamedManager;
 import dev.eoslint.proofs.beans.JpaWithUnnamedManager;
 import dev.eoslint.proofs.beans.OutboxRelay;
@@ -16,6 +15,7 @@ import dev.eoslint.proofs.beans.TransactionalRelay;
 import dev.eoslint.proofs.beans.TwoWritesAndSend;
 import dev.eoslint.proofs.beans.WriteWithOutbox;
 import org.apache.kafka.common.errors.RecordTooLargeException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,12 +26,12 @@ import org.springframework.dao.DataIntegrityViolationException;
 
 /** Services and relays that write to a database and send. */
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 final class DatabaseProofTest {
 
   @Test
   void recordSurvivesTheRollback(Broker broker) {
-    try (BootApplication app =
-        new BootProject(broker, SendInTransaction.class).start("dual-write")) {
+    try (BootApplication app = BootProgram.SEND_IN_DATABASE_TRANSACTION.start(broker)) {
       assertThatThrownBy(() -> app.bean(SendInTransaction.class).accept("bad"))
           .isInstanceOf(DataIntegrityViolationException.class);
       assertThat(app.rows()).isEmpty();
@@ -41,8 +41,7 @@ final class DatabaseProofTest {
 
   @Test
   void outboxPublishesOnlyWhatIsCommitted(Broker broker) {
-    try (BootApplication app =
-        new BootProject(broker, WriteWithOutbox.class, OutboxRelay.class).start()) {
+    try (BootApplication app = BootProgram.OUTBOX.start(broker)) {
       assertThatThrownBy(() -> app.bean(WriteWithOutbox.class).accept("bad"))
           .isInstanceOf(DataIntegrityViolationException.class);
       app.bean(WriteWithOutbox.class).accept("good");
@@ -55,11 +54,7 @@ final class DatabaseProofTest {
 
   @Test
   void synchronizedDatabaseCommitsBeforeKafkaFails(Broker broker) {
-    try (BootApplication app =
-        new BootProject(broker, TwoWritesAndSend.class, DatabaseManager.class)
-            .transactional()
-            .rejectingOutput()
-            .start()) {
+    try (BootApplication app = BootProgram.SYNCHRONIZED_WRITES_WITH_REJECTED_SEND.start(broker)) {
       assertThatThrownBy(() -> app.bean(TwoWritesAndSend.class).accept(BootApplication.LARGE))
           .extracting(NestedExceptionUtils::getMostSpecificCause)
           .isInstanceOf(RecordTooLargeException.class);
@@ -70,8 +65,7 @@ final class DatabaseProofTest {
 
   @Test
   void relayThatDoesNotWaitLosesTheRow(Broker broker) {
-    try (BootApplication app =
-        new BootProject(broker, RelayWithoutWait.class).rejectingOutput().start("unchecked-send")) {
+    try (BootApplication app = BootProgram.RELAY_WITHOUT_WAIT.start(broker)) {
       app.addToOutbox(BootApplication.LARGE);
       app.bean(RelayWithoutWait.class).run();
       assertThat(app.outbox()).isEmpty();
@@ -81,8 +75,7 @@ final class DatabaseProofTest {
 
   @Test
   void relayThatDeletesFirstLosesTheRow(Broker broker) {
-    try (BootApplication app =
-        new BootProject(broker, RelayDeletingFirst.class).rejectingOutput().start("dual-write")) {
+    try (BootApplication app = BootProgram.RELAY_DELETING_FIRST.start(broker)) {
       app.addToOutbox(BootApplication.LARGE);
       assertThatThrownBy(app.bean(RelayDeletingFirst.class)::run)
           .extracting(NestedExceptionUtils::getMostSpecificCause)
@@ -94,8 +87,7 @@ final class DatabaseProofTest {
 
   @Test
   void relayThatWaitsKeepsTheRow(Broker broker) {
-    try (BootApplication app =
-        new BootProject(broker, OutboxRelay.class).rejectingOutput().start()) {
+    try (BootApplication app = BootProgram.WAITING_RELAY.start(broker)) {
       app.addToOutbox(BootApplication.LARGE);
       assertThatThrownBy(app.bean(OutboxRelay.class)::run)
           .extracting(NestedExceptionUtils::getMostSpecificCause)
@@ -107,11 +99,7 @@ final class DatabaseProofTest {
   @ParameterizedTest
   @ValueSource(classes = {RelayDeletingInTransaction.class, SynchronizedRelay.class})
   void deletionBeforeTheKafkaCommitLosesTheRow(Class<? extends Runnable> variant, Broker broker) {
-    try (BootApplication app =
-        new BootProject(broker, variant, DatabaseManager.class)
-            .transactional()
-            .rejectingOutput()
-            .start("database-commit-in-transaction")) {
+    try (BootApplication app = BootProgram.withBean(variant).start(broker)) {
       app.addToOutbox(BootApplication.LARGE);
       assertThatThrownBy(app.bean(variant)::run)
           .extracting(NestedExceptionUtils::getMostSpecificCause)
@@ -123,11 +111,7 @@ final class DatabaseProofTest {
 
   @Test
   void deletionAfterTheKafkaCommitKeepsTheRow(Broker broker) {
-    try (BootApplication app =
-        new BootProject(broker, TransactionalRelay.class)
-            .transactional()
-            .rejectingOutput()
-            .start()) {
+    try (BootApplication app = BootProgram.TRANSACTIONAL_RELAY.start(broker)) {
       app.addToOutbox(BootApplication.LARGE);
       assertThatThrownBy(app.bean(TransactionalRelay.class)::run)
           .extracting(NestedExceptionUtils::getMostSpecificCause)
@@ -138,10 +122,7 @@ final class DatabaseProofTest {
 
   @Test
   void kafkaManagerDoesNotRollBackSql(Broker broker) {
-    try (BootApplication app =
-        new BootProject(broker, TwoWritesAndSend.class)
-            .transactional()
-            .start("transaction-manager-mismatch")) {
+    try (BootApplication app = BootProgram.WRITES_UNDER_KAFKA_MANAGER.start(broker)) {
       assertThatThrownBy(() -> app.bean(TwoWritesAndSend.class).accept("bad"))
           .isInstanceOf(DataIntegrityViolationException.class);
       assertThat(app.rows()).containsExactly("first");
@@ -150,10 +131,7 @@ final class DatabaseProofTest {
 
   @Test
   void primaryDatabaseManagerRollsBackSql(Broker broker) {
-    try (BootApplication app =
-        new BootProject(broker, TwoWritesAndSend.class, DatabaseManager.class)
-            .transactional()
-            .start()) {
+    try (BootApplication app = BootProgram.WRITES_UNDER_DATABASE_MANAGER.start(broker)) {
       assertThatThrownBy(() -> app.bean(TwoWritesAndSend.class).accept("bad"))
           .isInstanceOf(DataIntegrityViolationException.class);
       assertThat(app.rows()).isEmpty();
@@ -162,11 +140,7 @@ final class DatabaseProofTest {
 
   @Test
   void jpaAndKafkaManagersAreAmbiguous(Broker broker) {
-    try (BootApplication app =
-        new BootProject(broker, JpaWithUnnamedManager.class)
-            .transactional()
-            .withJpa()
-            .start("transaction-manager-mismatch")) {
+    try (BootApplication app = BootProgram.JPA_WITH_UNNAMED_MANAGER.start(broker)) {
       assertThatThrownBy(() -> app.bean(JpaWithUnnamedManager.class).accept("good"))
           .isInstanceOf(NoUniqueBeanDefinitionException.class);
     }
@@ -174,8 +148,7 @@ final class DatabaseProofTest {
 
   @Test
   void namedJpaManagerCommitsBoth(Broker broker) {
-    try (BootApplication app =
-        new BootProject(broker, JpaWithNamedManager.class).transactional().withJpa().start()) {
+    try (BootApplication app = BootProgram.JPA_WITH_NAMED_MANAGER.start(broker)) {
       app.bean(JpaWithNamedManager.class).accept("good");
       assertThat(app.rows()).containsExactly("good");
       assertThat(app.output()).containsExactly("good");

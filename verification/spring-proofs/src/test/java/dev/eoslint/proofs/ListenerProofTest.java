@@ -3,24 +3,13 @@ package dev.eoslint.proofs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.eoslint.proofs.beans.AckInFinally;
-import dev.eoslint.proofs.beans.AckInTask;
 import dev.eoslint.proofs.beans.AckInTransaction;
-import dev.eoslint.proofs.beans.AckOnlyOnSuccess;
 import dev.eoslint.proofs.beans.AckThenStore;
 import dev.eoslint.proofs.beans.AsyncStore;
-import dev.eoslint.proofs.beans.DeadLetters;
-import dev.eoslint.proofs.beans.Forward;
-import dev.eoslint.proofs.beans.ForwardAndWait;
 import dev.eoslint.proofs.beans.LoggingHandler;
 import dev.eoslint.proofs.beans.LoggingRecoverer;
-import dev.eoslint.proofs.beans.SecondRetryListener;
-import dev.eoslint.proofs.beans.SendWithRetryTopic;
-import dev.eoslint.proofs.beans.StopOnFailure;
-import dev.eoslint.proofs.beans.Store;
-import dev.eoslint.proofs.beans.StoreAndLog;
 import dev.eoslint.proofs.beans.StoreInTask;
-import dev.eoslint.proofs.beans.StoreThenAck;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,13 +19,12 @@ import org.springframework.kafka.core.KafkaTemplate;
 
 /** Listeners without a Kafka transaction. */
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 final class ListenerProofTest {
 
   @Test
   void caughtFailureIsSkipped(Broker broker) {
-    try (BootApplication app =
-        new BootProject(broker, StoreAndLog.class, DeadLetters.class)
-            .start("failure-skipped-then-committed")) {
+    try (BootApplication app = BootProgram.STORE_AND_LOG.start(broker)) {
       app.consume("bad", "good");
       assertThat(app.rows()).containsExactly("good");
       assertThat(app.deadLetters()).isEmpty();
@@ -45,10 +33,7 @@ final class ListenerProofTest {
 
   @Test
   void missingAcknowledgmentCausesNoRedelivery(Broker broker) {
-    try (BootApplication app =
-        new BootProject(broker, AckOnlyOnSuccess.class, DeadLetters.class)
-            .ackMode("manual")
-            .start("failure-skipped-then-committed")) {
+    try (BootApplication app = BootProgram.ACK_ONLY_ON_SUCCESS.start(broker)) {
       app.consume("bad", "good");
       assertThat(app.rows()).containsExactly("good");
       assertThat(app.deadLetters()).isEmpty();
@@ -58,8 +43,7 @@ final class ListenerProofTest {
   @ParameterizedTest
   @ValueSource(classes = {LoggingHandler.class, LoggingRecoverer.class})
   void loggingErrorHandlerSkipsTheRecord(Class<?> variant, Broker broker) {
-    try (BootApplication app =
-        new BootProject(broker, Store.class, variant).start("failure-skipped-then-committed")) {
+    try (BootApplication app = BootProgram.withBean(variant).start(broker)) {
       app.consume("bad", "good");
       assertThat(app.rows()).containsExactly("good");
       assertThat(app.deadLetters()).isEmpty();
@@ -69,9 +53,7 @@ final class ListenerProofTest {
   @ParameterizedTest
   @ValueSource(classes = {AsyncStore.class, StoreInTask.class})
   void failureOnAnotherThreadIsSkipped(Class<?> variant, Broker broker) {
-    try (BootApplication app =
-        new BootProject(broker, variant, DeadLetters.class)
-            .start("auto-commit-with-async-processing")) {
+    try (BootApplication app = BootProgram.withBean(variant).start(broker)) {
       app.consume("bad", "good");
       Until.holds("the record is stored", () -> app.rows().contains("good"));
       assertThat(app.deadLetters()).isEmpty();
@@ -80,10 +62,7 @@ final class ListenerProofTest {
 
   @Test
   void laterTaskCommitsPastAFailedOne(Broker broker) {
-    try (BootApplication app =
-        new BootProject(broker, AckInTask.class, DeadLetters.class)
-            .ackMode("manual")
-            .start("auto-commit-with-async-processing")) {
+    try (BootApplication app = BootProgram.ACK_IN_TASK.start(broker)) {
       app.consume("bad", "good");
       assertThat(app.rows()).containsExactly("good");
       assertThat(app.deadLetters()).isEmpty();
@@ -92,7 +71,7 @@ final class ListenerProofTest {
 
   @Test
   void propagatedFailureReachesTheDeadLetterTopic(Broker broker) {
-    try (BootApplication app = new BootProject(broker, Store.class, DeadLetters.class).start()) {
+    try (BootApplication app = BootProgram.STORE_WITH_DEAD_LETTERS.start(broker)) {
       app.consume("bad", "good");
       assertThat(app.rows()).containsExactly("good");
       assertThat(app.deadLetters()).containsExactly("bad");
@@ -101,10 +80,7 @@ final class ListenerProofTest {
 
   @Test
   void acknowledgmentInFinallyCommitsTheFailedRecord(Broker broker) {
-    try (BootApplication app =
-        new BootProject(broker, AckInFinally.class, StopOnFailure.class)
-            .ackMode("manual")
-            .start("failure-skipped-then-committed")) {
+    try (BootApplication app = BootProgram.ACK_IN_FINALLY.start(broker)) {
       app.stopOn("bad");
       assertThat(app.rows()).isEmpty();
       assertThat(app.offset()).isOne();
@@ -114,10 +90,7 @@ final class ListenerProofTest {
   @ParameterizedTest
   @ValueSource(classes = {AckThenStore.class, AckInTransaction.class})
   void earlyAcknowledgmentCommitsTheFailedRecord(Class<?> variant, Broker broker) {
-    try (BootApplication app =
-        new BootProject(broker, variant, StopOnFailure.class)
-            .ackMode("manual_immediate")
-            .start("commit-before-processing")) {
+    try (BootApplication app = BootProgram.withBean(variant).start(broker)) {
       app.stopOn("bad");
       assertThat(app.rows()).isEmpty();
       assertThat(app.offset()).isOne();
@@ -126,10 +99,7 @@ final class ListenerProofTest {
 
   @Test
   void lateAcknowledgmentKeepsTheFailedRecord(Broker broker) {
-    try (BootApplication app =
-        new BootProject(broker, StoreThenAck.class, StopOnFailure.class)
-            .ackMode("manual_immediate")
-            .start()) {
+    try (BootApplication app = BootProgram.STORE_THEN_ACK.start(broker)) {
       app.stopOn("bad");
       assertThat(app.rows()).isEmpty();
       assertThat(app.offset()).isZero();
@@ -138,10 +108,7 @@ final class ListenerProofTest {
 
   @Test
   void ignoredSendIsLost(Broker broker) {
-    try (BootApplication app =
-        new BootProject(broker, Forward.class, DeadLetters.class)
-            .rejectingOutput()
-            .start("unchecked-send")) {
+    try (BootApplication app = BootProgram.FORWARD_WITHOUT_WAIT.start(broker)) {
       app.consume(BootApplication.LARGE);
       app.bean(KafkaTemplate.class).flush();
       assertThat(app.output()).isEmpty();
@@ -151,10 +118,7 @@ final class ListenerProofTest {
 
   @Test
   void awaitedSendReachesTheDeadLetterTopic(Broker broker) {
-    try (BootApplication app =
-        new BootProject(broker, ForwardAndWait.class, DeadLetters.class)
-            .rejectingOutput()
-            .start()) {
+    try (BootApplication app = BootProgram.FORWARD_AND_WAIT.start(broker)) {
       app.consume(BootApplication.LARGE);
       assertThat(app.deadLetters()).containsExactly(BootApplication.LARGE);
     }
@@ -162,8 +126,7 @@ final class ListenerProofTest {
 
   @Test
   void manualModeWithoutAcknowledgmentCommitsNothing(Broker broker) {
-    try (BootApplication app =
-        new BootProject(broker, Store.class).ackMode("manual").start("ack-mode-mismatch")) {
+    try (BootApplication app = BootProgram.MANUAL_MODE_WITHOUT_ACK.start(broker)) {
       app.topic("").write("good");
       Until.holds("the record is stored", () -> app.rows().contains("good"));
       app.bean(KafkaListenerEndpointRegistry.class).stop();
@@ -173,8 +136,7 @@ final class ListenerProofTest {
 
   @Test
   void acknowledgmentWithoutManualModeSkipsEveryRecord(Broker broker) {
-    try (BootApplication app =
-        new BootProject(broker, StoreThenAck.class).start("ack-mode-mismatch")) {
+    try (BootApplication app = BootProgram.ACK_WITHOUT_MANUAL_MODE.start(broker)) {
       app.consume("good");
       assertThat(app.rows()).isEmpty();
     }
@@ -182,8 +144,7 @@ final class ListenerProofTest {
 
   @Test
   void acknowledgmentInManualModeCommits(Broker broker) {
-    try (BootApplication app =
-        new BootProject(broker, StoreThenAck.class).ackMode("manual").start()) {
+    try (BootApplication app = BootProgram.ACK_IN_MANUAL_MODE.start(broker)) {
       app.consume("good");
       assertThat(app.rows()).containsExactly("good");
     }
@@ -191,18 +152,14 @@ final class ListenerProofTest {
 
   @Test
   void manualModeWithAutoCommitDoesNotStart(Broker broker) {
-    BootProject project =
-        new BootProject(broker, StoreThenAck.class).ackMode("manual").autoCommit();
-    assertThatThrownBy(() -> project.start("ack-mode-mismatch"))
+    assertThatThrownBy(() -> BootProgram.MANUAL_MODE_WITH_AUTO_COMMIT.start(broker))
         .rootCause()
         .hasMessageContaining("cannot be configured for auto commit");
   }
 
   @Test
   void secondListenerDoublesTheRetry(Broker broker) {
-    try (BootApplication app =
-        new BootProject(broker, SendWithRetryTopic.class, SecondRetryListener.class)
-            .start("retry-topic-consumed-twice")) {
+    try (BootApplication app = BootProgram.SECOND_RETRY_LISTENER.start(broker)) {
       app.consume("bad");
       app.awaitOffset("-retry", "-retry");
       app.awaitOffset("-second", "-retry");
@@ -212,7 +169,7 @@ final class ListenerProofTest {
 
   @Test
   void frameworkAloneMakesTwoAttempts(Broker broker) {
-    try (BootApplication app = new BootProject(broker, SendWithRetryTopic.class).start()) {
+    try (BootApplication app = BootProgram.RETRY_TOPIC.start(broker)) {
       app.consume("bad");
       app.awaitOffset("-retry", "-retry");
       assertThat(app.output()).containsExactly("bad", "bad");

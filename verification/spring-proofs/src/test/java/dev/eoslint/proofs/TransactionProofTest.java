@@ -3,34 +3,24 @@ package dev.eoslint.proofs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.eoslint.proofs.beans.DatabaseManager;
-import dev.eoslint.proofs.beans.DeadLetters;
-import dev.eoslint.proofs.beans.DeadLettersAfterRollback;
-import dev.eoslint.proofs.beans.PlainTemplate;
 import dev.eoslint.proofs.beans.SendAfterCommit;
-import dev.eoslint.proofs.beans.SendAndLog;
-import dev.eoslint.proofs.beans.SendAndStore;
-import dev.eoslint.proofs.beans.SendInSecondTransaction;
 import dev.eoslint.proofs.beans.SendInTask;
 import dev.eoslint.proofs.beans.SendOnSameThread;
-import dev.eoslint.proofs.beans.SendWithRetryTopic;
 import dev.eoslint.proofs.beans.TransactionAfterCommit;
-import dev.eoslint.proofs.beans.TwoFactories;
 import org.apache.kafka.common.IsolationLevel;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.kafka.core.KafkaTemplate;
 
 /** Sends in and around the Kafka transactions of Spring. */
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 final class TransactionProofTest {
 
   @Test
   void caughtFailureCommitsPartialOutput(Broker broker) {
-    try (BootApplication app =
-        new BootProject(broker, SendAndLog.class, DeadLettersAfterRollback.class)
-            .transactional()
-            .start("error-swallowed-in-transaction")) {
+    try (BootApplication app = BootProgram.SEND_AND_LOG.start(broker)) {
       app.consume("bad", "good");
       assertThat(app.output()).containsExactly("bad", "good");
     }
@@ -38,10 +28,7 @@ final class TransactionProofTest {
 
   @Test
   void recoveryInTheErrorHandlerCommitsPartialOutput(Broker broker) {
-    try (BootApplication app =
-        new BootProject(broker, SendAndStore.class, DeadLetters.class)
-            .transactional()
-            .start("error-swallowed-in-transaction")) {
+    try (BootApplication app = BootProgram.RECOVERY_IN_ERROR_HANDLER.start(broker)) {
       app.consume("bad", "good");
       assertThat(app.output()).containsExactly("bad", "good");
     }
@@ -49,10 +36,7 @@ final class TransactionProofTest {
 
   @Test
   void retryTopicCommitsEachFailedAttempt(Broker broker) {
-    try (BootApplication app =
-        new BootProject(broker, SendWithRetryTopic.class)
-            .transactional()
-            .start("error-swallowed-in-transaction")) {
+    try (BootApplication app = BootProgram.RETRY_TOPIC_IN_TRANSACTION.start(broker)) {
       app.consume("bad");
       app.awaitOffset("-retry", "-retry");
       assertThat(app.output()).containsExactly("bad", "bad");
@@ -61,10 +45,7 @@ final class TransactionProofTest {
 
   @Test
   void secondTransactionCommitsEachFailedAttempt(Broker broker) {
-    try (BootApplication app =
-        new BootProject(broker, SendInSecondTransaction.class, DeadLettersAfterRollback.class)
-            .transactional()
-            .start("foreign-producer-in-transaction", "application-level-resend")) {
+    try (BootApplication app = BootProgram.SEND_IN_SECOND_TRANSACTION.start(broker)) {
       app.consume("bad", "good");
       assertThat(app.output()).containsExactly("bad", "bad", "good");
     }
@@ -72,10 +53,7 @@ final class TransactionProofTest {
 
   @Test
   void plainTemplatePublishesEachFailedAttempt(Broker broker) {
-    try (BootApplication app =
-        new BootProject(broker, SendAndStore.class, PlainTemplate.class)
-            .transactional()
-            .start("foreign-producer-in-transaction")) {
+    try (BootApplication app = BootProgram.PLAIN_TEMPLATE.start(broker)) {
       app.consume("bad", "good");
       app.bean(KafkaTemplate.class).getProducerFactory().reset();
       assertThat(app.output()).filteredOn("bad"::equals).hasSize(10);
@@ -84,9 +62,7 @@ final class TransactionProofTest {
 
   @Test
   void templateOfAnotherFactoryFindsNoTransaction(Broker broker) {
-    try (BootApplication app =
-        new BootProject(broker, SendOnSameThread.class, TwoFactories.class)
-            .start("transaction-manager-mismatch")) {
+    try (BootApplication app = BootProgram.TWO_FACTORIES.start(broker)) {
       assertThatThrownBy(() -> app.bean(SendOnSameThread.class).accept("good"))
           .hasMessageContaining("No transaction is in process");
     }
@@ -94,10 +70,7 @@ final class TransactionProofTest {
 
   @Test
   void rollbackDiscardsFailedAttempts(Broker broker) {
-    try (BootApplication app =
-        new BootProject(broker, SendAndStore.class, DeadLettersAfterRollback.class)
-            .transactional()
-            .start()) {
+    try (BootApplication app = BootProgram.RECOVERY_AFTER_ROLLBACK.start(broker)) {
       app.consume("bad", "good");
       assertThat(app.output()).containsExactly("good");
       assertThat(app.deadLetters()).containsExactly("bad");
@@ -106,10 +79,7 @@ final class TransactionProofTest {
 
   @Test
   void sendOnAnotherThreadThrows(Broker broker) {
-    try (BootApplication app =
-        new BootProject(broker, SendInTask.class)
-            .transactional()
-            .start("send-outside-transaction")) {
+    try (BootApplication app = BootProgram.SEND_IN_TASK.start(broker)) {
       assertThatThrownBy(() -> app.bean(SendInTask.class).accept("good"))
           .hasMessageContaining("No transaction is in process");
     }
@@ -117,8 +87,7 @@ final class TransactionProofTest {
 
   @Test
   void sendOnTheCallingThreadCommits(Broker broker) {
-    try (BootApplication app =
-        new BootProject(broker, SendOnSameThread.class).transactional().start()) {
+    try (BootApplication app = BootProgram.SEND_ON_SAME_THREAD.start(broker)) {
       app.bean(SendOnSameThread.class).accept("good");
       assertThat(app.output()).containsExactly("good");
     }
@@ -126,10 +95,7 @@ final class TransactionProofTest {
 
   @Test
   void sendAfterTheCommitLeavesItsTransactionOpen(Broker broker) {
-    try (BootApplication app =
-        new BootProject(broker, SendAfterCommit.class, DatabaseManager.class)
-            .transactional()
-            .start("transaction-not-completed")) {
+    try (BootApplication app = BootProgram.SEND_AFTER_COMMIT.start(broker)) {
       app.bean(SendAfterCommit.class).accept("good");
       assertThat(broker.openTransactions()).contains(app.topic("").name() + "-0");
       assertThat(app.topic("-out").values(IsolationLevel.READ_COMMITTED)).isEmpty();
@@ -138,10 +104,7 @@ final class TransactionProofTest {
 
   @Test
   void ownTransactionAfterTheCommitPublishes(Broker broker) {
-    try (BootApplication app =
-        new BootProject(broker, TransactionAfterCommit.class, DatabaseManager.class)
-            .transactional()
-            .start()) {
+    try (BootApplication app = BootProgram.TRANSACTION_AFTER_COMMIT.start(broker)) {
       app.bean(TransactionAfterCommit.class).accept("good");
       assertThat(app.output()).containsExactly("good");
     }

@@ -2,74 +2,58 @@ package dev.eoslint.proofs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.eoslint.analyzer.model.guarantee.Guarantee;
-import dev.eoslint.proofs.beans.AckThenForwardInSteps;
-import dev.eoslint.proofs.beans.ForwardInSteps;
-import dev.eoslint.proofs.beans.PostInTaskInSteps;
-import dev.eoslint.proofs.beans.PostWithKeyInSteps;
-import dev.eoslint.proofs.beans.SingleWorker;
 import dev.eoslint.proofs.programs.verdicts.Steps;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Listeners that crash at each step lose and duplicate what their verdicts say. */
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 final class VerdictProofTest {
 
   @Test
   void exactlyOnce(Broker broker) {
-    BootProject project =
-        new BootProject(broker, ForwardInSteps.class, Steps.class).transactional();
-    try (BootApplication app = project.start()) {
-      crash(app, app::output).confirm(app.lintResult(), Guarantee.EXACTLY_ONCE);
+    try (BootApplication app = BootProgram.EXACTLY_ONCE.start(broker)) {
+      crash(app, app::output).confirm(app.declaredVerdict());
     }
   }
 
   @Test
   void effectivelyOnce(Broker broker) {
-    BootProject project = new BootProject(broker, PostWithKeyInSteps.class, Steps.class);
     try (Gateway gateway = Gateway.start();
-        BootApplication app = project.with("gateway=" + gateway.address()).start()) {
-      crash(app, gateway::effects).confirm(app.lintResult(), Guarantee.EFFECTIVELY_ONCE);
+        BootApplication app = BootProgram.EFFECTIVELY_ONCE.start(broker, gateway)) {
+      crash(app, gateway::effects).confirm(app.declaredVerdict());
     }
   }
 
   @Test
   void atLeastOnce(Broker broker) {
-    BootProject project = new BootProject(broker, ForwardInSteps.class, Steps.class);
-    try (BootApplication app = project.start()) {
+    try (BootApplication app = BootProgram.AT_LEAST_ONCE.start(broker)) {
       CrashOutcome outcome = crash(app, app::output);
 
-      outcome.confirm(app.lintResult(), Guarantee.AT_LEAST_ONCE);
+      outcome.confirm(app.declaredVerdict());
       assertThat(outcome.duplicated()).containsExactly("sent");
     }
   }
 
   @Test
   void atMostOnce(Broker broker) {
-    BootProject project =
-        new BootProject(broker, AckThenForwardInSteps.class, Steps.class)
-            .ackMode("manual_immediate");
-    try (BootApplication app = project.start("commit-before-processing")) {
+    try (BootApplication app = BootProgram.AT_MOST_ONCE.start(broker)) {
       CrashOutcome outcome = crash(app, app::output);
 
-      outcome.confirm(app.lintResult(), Guarantee.AT_MOST_ONCE);
+      outcome.confirm(app.declaredVerdict());
       assertThat(outcome.lost()).containsExactly("acknowledged");
     }
   }
 
   @Test
   void none(Broker broker) {
-    BootProject project =
-        new BootProject(broker, PostInTaskInSteps.class, SingleWorker.class, Steps.class);
     try (Gateway gateway = Gateway.start();
-        BootApplication app =
-            project
-                .with("gateway=" + gateway.address())
-                .start("auto-commit-with-async-processing")) {
+        BootApplication app = BootProgram.NO_GUARANTEE.start(broker, gateway)) {
       CrashOutcome outcome =
           CrashOutcome.of(
               app.bean(Steps.class),
@@ -79,7 +63,7 @@ final class VerdictProofTest {
               },
               gateway::effects);
 
-      outcome.confirm(app.lintResult(), Guarantee.NONE);
+      outcome.confirm(app.declaredVerdict());
       assertThat(outcome.lost()).containsExactly("task started");
       assertThat(outcome.duplicated()).containsExactly("handed over");
     }

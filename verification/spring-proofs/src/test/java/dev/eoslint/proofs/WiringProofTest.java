@@ -3,38 +3,29 @@ package dev.eoslint.proofs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.eoslint.proofs.beans.ConsumersFromOwnMap;
-import dev.eoslint.proofs.beans.ConsumersFromProperties;
-import dev.eoslint.proofs.beans.ContainerWithManager;
-import dev.eoslint.proofs.beans.ContainerWithoutManager;
-import dev.eoslint.proofs.beans.FactoryWithPrefix;
-import dev.eoslint.proofs.beans.FactoryWithoutPrefix;
-import dev.eoslint.proofs.beans.Forward;
-import dev.eoslint.proofs.beans.ForwardSlowBatch;
 import dev.eoslint.proofs.beans.JobCallingItself;
 import dev.eoslint.proofs.beans.JobWithoutTransaction;
 import dev.eoslint.proofs.beans.SendInLocalTransaction;
-import dev.eoslint.proofs.beans.StopOnFailure;
-import dev.eoslint.proofs.beans.Store;
 import dev.eoslint.proofs.beans.TransactionalJob;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.IsolationLevel;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 
 /** Settings, factories and proxies that decide whether a transaction exists and how long. */
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 final class WiringProofTest {
   private static final String[] BACKLOG =
-      IntStream.range(0, 20).mapToObj(Integer::toString).toArray(String[]::new);
+      IntStream.range(0, BootProgram.FULL_BATCH_SIZE)
+          .mapToObj(Integer::toString)
+          .toArray(String[]::new);
 
   @Test
   void containerWithoutTheManagerSkipsEveryRecord(Broker broker) {
-    try (BootApplication app =
-        new BootProject(broker, Forward.class, ContainerWithoutManager.class)
-            .transactional()
-            .start("send-outside-transaction")) {
+    try (BootApplication app = BootProgram.CONTAINER_WITHOUT_MANAGER.start(broker)) {
       app.consume("good");
       assertThat(app.output()).isEmpty();
     }
@@ -42,10 +33,7 @@ final class WiringProofTest {
 
   @Test
   void containerWithTheManagerForwards(Broker broker) {
-    try (BootApplication app =
-        new BootProject(broker, Forward.class, ContainerWithManager.class)
-            .transactional()
-            .start()) {
+    try (BootApplication app = BootProgram.CONTAINER_WITH_MANAGER.start(broker)) {
       app.consume("good");
       assertThat(app.output()).containsExactly("good");
     }
@@ -53,18 +41,14 @@ final class WiringProofTest {
 
   @Test
   void ownFactoryDropsThePrefixAndFailsTheStart(Broker broker) {
-    BootProject project = new BootProject(broker, FactoryWithoutPrefix.class).transactional();
-    assertThatThrownBy(() -> project.start("transactional-api-without-id").close())
+    assertThatThrownBy(() -> BootProgram.FACTORY_WITHOUT_PREFIX.start(broker).close())
         .rootCause()
         .hasMessageContaining("must support transactions");
   }
 
   @Test
   void ownFactoryThatSetsThePrefixCommits(Broker broker) {
-    try (BootApplication app =
-        new BootProject(broker, SendInLocalTransaction.class, FactoryWithPrefix.class)
-            .transactional()
-            .start()) {
+    try (BootApplication app = BootProgram.FACTORY_WITH_PREFIX.start(broker)) {
       app.bean(SendInLocalTransaction.class).accept("good");
       assertThat(app.output()).containsExactly("good");
     }
@@ -72,9 +56,7 @@ final class WiringProofTest {
 
   @Test
   void templateWithoutPrefixRefusesATransaction(Broker broker) {
-    try (BootApplication app =
-        new BootProject(broker, SendInLocalTransaction.class)
-            .start("transactional-api-without-id")) {
+    try (BootApplication app = BootProgram.TEMPLATE_WITHOUT_PREFIX.start(broker)) {
       assertThatThrownBy(() -> app.bean(SendInLocalTransaction.class).accept("good"))
           .hasMessageContaining("does not support transactions");
     }
@@ -82,8 +64,7 @@ final class WiringProofTest {
 
   @Test
   void templateWithPrefixCommits(Broker broker) {
-    try (BootApplication app =
-        new BootProject(broker, SendInLocalTransaction.class).transactional().start()) {
+    try (BootApplication app = BootProgram.TEMPLATE_WITH_PREFIX.start(broker)) {
       app.bean(SendInLocalTransaction.class).accept("good");
       assertThat(app.output()).containsExactly("good");
     }
@@ -91,10 +72,7 @@ final class WiringProofTest {
 
   @Test
   void commonIsolationLevelIsOverridden(Broker broker) {
-    try (BootApplication app =
-        new BootProject(broker, Store.class, StopOnFailure.class)
-            .isolationLevelAs("spring.kafka.properties.isolation.level")
-            .start("ignored-guarantee-setting")) {
+    try (BootApplication app = BootProgram.COMMON_ISOLATION_LEVEL.start(broker)) {
       consumeAbortedThenGood(app);
       assertThat(app.rows()).containsExactlyInAnyOrder("aborted", "good");
     }
@@ -102,7 +80,7 @@ final class WiringProofTest {
 
   @Test
   void consumerIsolationLevelHidesAbortedRecords(Broker broker) {
-    try (BootApplication app = new BootProject(broker, Store.class, StopOnFailure.class).start()) {
+    try (BootApplication app = BootProgram.CONSUMER_ISOLATION_LEVEL.start(broker)) {
       consumeAbortedThenGood(app);
       assertThat(app.rows()).containsExactly("good");
     }
@@ -110,9 +88,7 @@ final class WiringProofTest {
 
   @Test
   void ownMapDropsTheIsolationLevel(Broker broker) {
-    try (BootApplication app =
-        new BootProject(broker, Store.class, StopOnFailure.class, ConsumersFromOwnMap.class)
-            .start("ignored-guarantee-setting")) {
+    try (BootApplication app = BootProgram.CONSUMERS_FROM_OWN_MAP.start(broker)) {
       consumeAbortedThenGood(app);
       assertThat(app.rows()).containsExactlyInAnyOrder("aborted", "good");
     }
@@ -120,9 +96,7 @@ final class WiringProofTest {
 
   @Test
   void mapFromThePropertiesKeepsTheIsolationLevel(Broker broker) {
-    try (BootApplication app =
-        new BootProject(broker, Store.class, StopOnFailure.class, ConsumersFromProperties.class)
-            .start()) {
+    try (BootApplication app = BootProgram.CONSUMERS_FROM_PROPERTIES.start(broker)) {
       consumeAbortedThenGood(app);
       assertThat(app.rows()).containsExactly("good");
     }
@@ -130,10 +104,7 @@ final class WiringProofTest {
 
   @Test
   void scheduledSendFindsNoTransaction(Broker broker) {
-    try (BootApplication app =
-        new BootProject(broker, JobWithoutTransaction.class)
-            .transactional()
-            .start("send-outside-transaction")) {
+    try (BootApplication app = BootProgram.JOB_WITHOUT_TRANSACTION.start(broker)) {
       assertThatThrownBy(app.bean(JobWithoutTransaction.class)::run)
           .hasMessageContaining("No transaction is in process");
     }
@@ -141,10 +112,7 @@ final class WiringProofTest {
 
   @Test
   void selfInvocationStartsNoTransaction(Broker broker) {
-    try (BootApplication app =
-        new BootProject(broker, JobCallingItself.class)
-            .transactional()
-            .start("send-outside-transaction")) {
+    try (BootApplication app = BootProgram.JOB_CALLING_ITSELF.start(broker)) {
       assertThatThrownBy(app.bean(JobCallingItself.class)::run)
           .hasMessageContaining("No transaction is in process");
     }
@@ -152,8 +120,7 @@ final class WiringProofTest {
 
   @Test
   void callThroughTheProxyCommits(Broker broker) {
-    try (BootApplication app =
-        new BootProject(broker, TransactionalJob.class).transactional().start()) {
+    try (BootApplication app = BootProgram.TRANSACTIONAL_JOB.start(broker)) {
       app.bean(TransactionalJob.class).run();
       assertThat(app.output()).containsExactly("good");
     }
@@ -161,8 +128,7 @@ final class WiringProofTest {
 
   @Test
   void fullBatchIsAborted(Broker broker) {
-    try (BootApplication app =
-        slowBatches(broker, BACKLOG.length).start("transaction-outlives-timeout")) {
+    try (BootApplication app = BootProgram.FULL_BATCH.start(broker)) {
       consumeBacklog(app);
       Topic output = app.topic("-out");
       Until.holds("the first transaction has ended", () -> output.stableEnd() > 0);
@@ -173,7 +139,7 @@ final class WiringProofTest {
 
   @Test
   void smallBatchesCommit(Broker broker) {
-    try (BootApplication app = slowBatches(broker, 1).start()) {
+    try (BootApplication app = BootProgram.SMALL_BATCHES.start(broker)) {
       consumeBacklog(app);
       Until.holds("the input is committed", () -> app.offset() == BACKLOG.length);
       assertThat(app.output()).containsExactly(BACKLOG);
@@ -184,14 +150,6 @@ final class WiringProofTest {
     app.topic("").writeAndAbort("aborted");
     app.topic("").write("good");
     Until.holds("the last record is stored", () -> app.rows().contains("good"));
-  }
-
-  private static BootProject slowBatches(Broker broker, int size) {
-    return new BootProject(broker, ForwardSlowBatch.class)
-        .transactional()
-        .with("spring.kafka.listener.auto-startup=false")
-        .with("spring.kafka.consumer.max-poll-records=" + size)
-        .with("spring.kafka.producer.properties.transaction.timeout.ms=3000");
   }
 
   /** The listener starts after the records are written, so its first batch is full. */
