@@ -10,9 +10,9 @@ import java.util.function.Function;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Bean;
@@ -37,15 +37,17 @@ final class CloudStreamProofTest {
       </project>
       """;
 
+  @RegisterExtension
+  static final AroundSlowTests SETUP =
+      new AroundSlowTests(CloudStreamProofTest::startBroker, CloudStreamProofTest::stopBroker);
+
   private static ChildBroker broker;
 
-  @BeforeAll
-  static void startBroker() {
+  private static void startBroker() {
     broker = ChildBroker.start();
   }
 
-  @AfterAll
-  static void stopBroker() {
+  private static void stopBroker() {
     broker.close();
   }
 
@@ -68,6 +70,7 @@ final class CloudStreamProofTest {
   }
 
   @Test
+  @Tag("slow")
   void misplacedSettingsLeaveTheDefaultsAndARejectedSendSucceeds() {
     try (BinderRun run = new BinderRun(broker, "defaults", "wrong")) {
       run.start(TicketApplication.class);
@@ -96,6 +99,7 @@ final class CloudStreamProofTest {
   }
 
   @Test
+  @Tag("slow")
   void syncSendThrowsAndAFailedRecordIsTriedThreeTimesAndSkipped() {
     try (BinderRun run = new BinderRun(broker, "plain", "wrong")) {
       run.properties.put(STREAM + "bindings.assign-in-0.group", run.desk.name());
@@ -115,6 +119,7 @@ final class CloudStreamProofTest {
   }
 
   @Test
+  @Tag("slow")
   void transactionalBinderRollsBackTheSendsOfAFailedRecord() {
     try (BinderRun run = new BinderRun(broker, "transactional", "fixed")) {
       writeTickets(run.tickets);
@@ -135,6 +140,7 @@ final class CloudStreamProofTest {
   }
 
   @Test
+  @Tag("slow")
   void transactionalBinderIgnoresTheAcksOfBindingsAndFailsOnItsDefault() {
     try (BinderRun run = new BinderRun(broker, "conflict", "fixed")) {
       run.properties.remove(STREAM + "kafka.binder.required-acks");
@@ -149,6 +155,7 @@ final class CloudStreamProofTest {
   }
 
   @Test
+  @Tag("slow")
   void reactiveFunctionCommitsAFailedRecordWithoutADeadLetter() {
     try (BinderRun run = new BinderRun(broker, "reactive", "fixed")) {
       run.properties.remove(STREAM + "kafka.binder.transaction.transaction-id-prefix");

@@ -6,9 +6,9 @@ import java.nio.file.Path;
 import java.util.List;
 import org.apache.kafka.clients.admin.TransactionListing;
 import org.apache.kafka.common.IsolationLevel;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Confirms on a broker what the Kafka Connect dialect assumes. */
@@ -18,20 +18,22 @@ final class ConnectProofTest {
   private static final Path FIXED = Path.of("src/test/resources/fixed");
   private static final int CREATED = 201;
 
+  @RegisterExtension
+  static final AroundSlowTests SETUP =
+      new AroundSlowTests(ConnectProofTest::startBroker, ConnectProofTest::stopBroker);
+
   private static ChildBroker broker;
 
   @TempDir Path folder;
 
-  @BeforeAll
-  static void startBroker() {
+  private static void startBroker() {
     broker = ChildBroker.start();
     Topic readings = broker.createTopic("readings");
     readings.writeAndAbort("aborted");
     readings.write("kept");
   }
 
-  @AfterAll
-  static void stopBroker() {
+  private static void stopBroker() {
     broker.close();
   }
 
@@ -48,6 +50,7 @@ final class ConnectProofTest {
   }
 
   @Test
+  @Tag("slow")
   void defaultWorkerRejectsTheSourceAndItsSinkReadsAbortedRecords() throws Exception {
     try (ConnectWorker worker = new ConnectWorker(WRONG, broker, folder)) {
       assertThat(worker.create("source").body())
@@ -57,6 +60,7 @@ final class ConnectProofTest {
   }
 
   @Test
+  @Tag("slow")
   void fixedWorkerWritesInTransactionsAndItsSinkSkipsAbortedRecords() throws Exception {
     Topic lines = broker.createTopic("lines");
 

@@ -15,9 +15,9 @@ import org.apache.flink.connector.kafka.sink.KafkaSink;
 import org.apache.flink.connector.kafka.sink.KafkaSinkBuilder;
 import org.apache.flink.core.execution.JobClient;
 import org.apache.kafka.common.IsolationLevel;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Confirms on a broker what the Flink dialect assumes. */
@@ -25,20 +25,22 @@ final class FlinkProofTest {
 
   private static final String CLUSTER = "java/dev/eoslint/proofs/flink/LocalCluster.java";
 
+  @RegisterExtension
+  static final AroundSlowTests SETUP =
+      new AroundSlowTests(FlinkProofTest::startBroker, FlinkProofTest::stopBroker);
+
   private static ChildBroker broker;
 
   @TempDir Path project;
 
-  @BeforeAll
-  static void startBroker() {
+  private static void startBroker() {
     broker = ChildBroker.start();
     Topic input = broker.createTopic("raw-readings");
     input.writeAndAbort("aborted");
     input.write("kept");
   }
 
-  @AfterAll
-  static void stopBroker() {
+  private static void stopBroker() {
     broker.close();
   }
 
@@ -59,6 +61,7 @@ final class FlinkProofTest {
   }
 
   @Test
+  @Tag("slow")
   void brokerRejectsTheDefaultTimeout() throws Exception {
     Topic output = broker.createTopic("rejected");
 
@@ -70,6 +73,7 @@ final class FlinkProofTest {
   }
 
   @Test
+  @Tag("slow")
   void jobWithoutCheckpointsReadsAbortedRecordsAndCommitsNothing() throws Exception {
     Topic output = broker.createTopic("uncommitted");
 
@@ -85,6 +89,7 @@ final class FlinkProofTest {
   }
 
   @Test
+  @Tag("slow")
   void fixedJobCommitsOnlyTheCommittedRecord() throws Exception {
     Topic output = broker.createTopic("readings");
 
@@ -99,11 +104,13 @@ final class FlinkProofTest {
   }
 
   @Test
+  @Tag("slow")
   void sinkGuaranteesNothingByDefault() {
     assertThat(builder().build()).extracting("deliveryGuarantee").isEqualTo(DeliveryGuarantee.NONE);
   }
 
   @Test
+  @Tag("slow")
   void exactlyOnceSinkNeedsPrefix() {
     assertThatThrownBy(builder().setDeliveryGuarantee(DeliveryGuarantee.EXACTLY_ONCE)::build)
         .hasMessageContaining("transactionalIdPrefix");

@@ -9,23 +9,25 @@ import io.micronaut.context.ApplicationContext;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What eoslint says of two Micronaut applications, and what they do on a broker. */
 class MicronautProofTest {
 
+  @RegisterExtension
+  static final AroundSlowTests SETUP =
+      new AroundSlowTests(MicronautProofTest::startBroker, MicronautProofTest::stopBroker);
+
   private static ChildBroker broker;
 
-  @BeforeAll
-  static void startBroker() {
+  private static void startBroker() {
     broker = ChildBroker.start();
   }
 
-  @AfterAll
-  static void stopBroker() {
+  private static void stopBroker() {
     broker.close();
   }
 
@@ -59,6 +61,7 @@ class MicronautProofTest {
   }
 
   @Test
+  @Tag("slow")
   void theWrongApplicationLosesRecords() {
     Topics topics = Topics.create("wrong");
     try (ApplicationContext application = start("wrong", Map.of())) {
@@ -78,6 +81,7 @@ class MicronautProofTest {
   }
 
   @Test
+  @Tag("slow")
   void theFixedApplicationLosesNothing() {
     Topics topics = Topics.create("fixed");
     try (ApplicationContext application = start("fixed", Map.of())) {
@@ -97,6 +101,7 @@ class MicronautProofTest {
   }
 
   @Test
+  @Tag("slow")
   void aBlockOverridesTheAnnotationAndInheritsOnlyCommonKeys() {
     broker.createTopic("settings");
     Map<String, Object> properties =

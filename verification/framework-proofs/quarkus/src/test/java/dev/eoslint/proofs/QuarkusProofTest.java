@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.apache.kafka.common.IsolationLevel;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Both samples run in one Quarkus process, each with channels and topics of its own. */
@@ -27,11 +27,15 @@ final class QuarkusProofTest {
   private static final Duration COMMITS = Duration.ofSeconds(2);
 
   private static final Map<String, Topic> TOPICS = new HashMap<>();
+
+  @RegisterExtension
+  static final AroundSlowTests SETUP =
+      new AroundSlowTests(QuarkusProofTest::start, QuarkusProofTest::stop);
+
   private static ChildBroker broker;
   private static ChildJvm quarkus;
 
-  @BeforeAll
-  static void start() {
+  private static void start() {
     broker = ChildBroker.start();
     List<String> arguments = new ArrayList<>();
     arguments.add("-Dkafka.bootstrap.servers=" + broker.bootstrapServers());
@@ -55,8 +59,7 @@ final class QuarkusProofTest {
     quarkus.awaitLine("overlap:");
   }
 
-  @AfterAll
-  static void stop() {
+  private static void stop() {
     if (quarkus != null) {
       quarkus.close();
     }
@@ -79,6 +82,7 @@ final class QuarkusProofTest {
   }
 
   @Test
+  @Tag("slow")
   void clientsHaveTheAssumedDefaults() {
     assertThat(quarkus.output().lines())
         .contains(
@@ -94,11 +98,13 @@ final class QuarkusProofTest {
   }
 
   @Test
+  @Tag("slow")
   void overlappingTransactionIsRefused() {
     assertThat(quarkus.awaitLine("overlap:")).isEqualTo("overlap: refused");
   }
 
   @Test
+  @Tag("slow")
   void onlyATransactionWithTheMessageReadsAnAbortedRecordAgain() {
     awaitValue("wrong-tickets", "last");
     awaitValue("fixed-tickets", "last");
@@ -108,6 +114,7 @@ final class QuarkusProofTest {
   }
 
   @Test
+  @Tag("slow")
   void latestCommitsPastAnUnfinishedRecordAndThrottledDoesNot() {
     awaitOffset("wrong-arrivals", 3);
     awaitValue("fixed-announcements", "arrives last");
@@ -117,6 +124,7 @@ final class QuarkusProofTest {
   }
 
   @Test
+  @Tag("slow")
   void autoCommitCommitsRecordsThatWaitInTheQueue() {
     awaitOffset("wrong-departures", 3);
 
@@ -125,6 +133,7 @@ final class QuarkusProofTest {
   }
 
   @Test
+  @Tag("slow")
   void streamOfPayloadsIsAcknowledgedBeforeProcessing() {
     awaitOffset("wrong-routes", 2);
 
@@ -133,6 +142,7 @@ final class QuarkusProofTest {
   }
 
   @Test
+  @Tag("slow")
   void ignoreSkipsAFailedRecordAndTheDeadLetterQueueKeepsIt() {
     awaitOffset("wrong-delays", 2);
     awaitOffset("fixed-delays", 2);

@@ -6,9 +6,9 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import reactor.core.Disposable;
 import reactor.core.publisher.Mono;
@@ -17,24 +17,29 @@ import reactor.kafka.receiver.ReceiverOptions;
 /** What eoslint says of two Reactor Kafka applications, and what they do on a broker. */
 class ReactorKafkaProofTest {
 
+  @RegisterExtension
+  static final AroundSlowTests SETUP =
+      new AroundSlowTests(ReactorKafkaProofTest::startBroker, ReactorKafkaProofTest::stopBroker);
+
   private static ChildBroker broker;
 
   private final AtomicBoolean failed = new AtomicBoolean();
   private final AtomicBoolean holding = new AtomicBoolean();
 
-  @BeforeAll
-  static void startBroker() {
+  private static void startBroker() {
     broker = ChildBroker.start();
   }
 
-  @AfterAll
-  static void stopBroker() {
+  private static void stopBroker() {
     broker.close();
   }
 
   @Test
   void reportsTheWrongApplication(@TempDir Path folder) {
-    assertThat(new Sample(folder).withPackageOf(wrong().getClass()).brokenRules())
+    assertThat(
+            new Sample(folder)
+                .withPackageOf(dev.eoslint.proofs.reactor.wrong.Relays.class)
+                .brokenRules())
         .containsExactlyInAnyOrder(
             "abort-without-rewind",
             "auto-commit-with-async-processing",
@@ -45,7 +50,11 @@ class ReactorKafkaProofTest {
 
   @Test
   void acceptsTheFixedApplication(@TempDir Path folder) {
-    assertThat(new Sample(folder).withPackageOf(fixed().getClass()).brokenRules()).isEmpty();
+    assertThat(
+            new Sample(folder)
+                .withPackageOf(dev.eoslint.proofs.reactor.fixed.Relays.class)
+                .brokenRules())
+        .isEmpty();
   }
 
   @Test
@@ -62,6 +71,7 @@ class ReactorKafkaProofTest {
   }
 
   @Test
+  @Tag("slow")
   void flatMapCommitsPastAnUnfinishedRecordUnlessCommitsAreDeferred() {
     Relay wrong = Relay.create("wrong-concurrent", "holds", "last");
     Relay fixed = Relay.create("fixed-concurrent", "first", "holds", "last");
@@ -74,6 +84,7 @@ class ReactorKafkaProofTest {
   }
 
   @Test
+  @Tag("slow")
   void autoAckDoesNotWaitForAsynchronousWork() {
     Relay wrong = Relay.create("wrong-ordered", "holds");
     Relay fixed = Relay.create("fixed-ordered", "first", "holds");
@@ -87,6 +98,7 @@ class ReactorKafkaProofTest {
   }
 
   @Test
+  @Tag("slow")
   void anAbortedPollIsLostUnlessTheChainResubscribes() {
     Relay wrong = afterAbortedRecord("wrong-transactional");
     Relay fixed = afterAbortedRecord("fixed-transactional");

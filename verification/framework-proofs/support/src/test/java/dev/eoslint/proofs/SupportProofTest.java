@@ -3,12 +3,14 @@ package dev.eoslint.proofs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class SupportProofTest {
 
   @Test
+  @Tag("slow")
   void brokerInAChildJvmKeepsRecords() {
     try (ChildBroker broker = ChildBroker.start()) {
       Topic topic = broker.createTopic("orders");
