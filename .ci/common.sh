@@ -89,10 +89,10 @@ test_modules() {
   maven_here -Dquick -Dfull -DfailIfNoTests --fail-at-end --projects "$@" test
 }
 
-# The proofs of other modules use the broker of verification/broker-proofs.
+# The proofs of other modules use the broker of verification/broker-proofs, which has only a jar of tests.
 require_broker() {
   "$home/.ci/build"
-  expect 0 maven_here -Dquick -DskipTests --projects verification/broker-proofs install
+  expect 0 maven_here -Dquick -DskipTests -DallowIncompleteProjects --projects verification/broker-proofs install
 }
 
 # require_maven VERSION: unpacks it to $scratch/apache-maven-VERSION.
@@ -115,7 +115,14 @@ gradle() {
 }
 
 stop_gradle() {
-  [[ ! -x ${gradle_home:-}/bin/gradle ]] || gradle --stop >/dev/null || true
+  [[ -d $scratch/gradle-home/daemon ]] || return 0
+  gradle --stop >/dev/null || true
+  # A daemon still writes to its home after it has answered. The name of its log holds its process id.
+  local log
+  for log in "$scratch"/gradle-home/daemon/*/daemon-*.out.log; do
+    log=${log##*/daemon-}
+    timeout 30 tail --pid="${log%%.*}" --follow /dev/null || true
+  done
 }
 
 stop_gpg() {
