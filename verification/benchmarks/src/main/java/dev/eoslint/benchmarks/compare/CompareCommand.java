@@ -44,7 +44,7 @@ public final class CompareCommand implements Callable<Integer> {
       index = "2..*",
       arity = "1..*",
       paramLabel = "FOLDER",
-      description = "Holds cases (folders with an EXPECT file) or repositories ('owner+name').")
+      description = "Holds cases (folders with an EXPECT file) or repositories.")
   private List<Path> folders = List.of();
 
   @Option(names = "--home", required = true, hidden = true)

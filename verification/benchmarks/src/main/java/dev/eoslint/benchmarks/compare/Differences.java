@@ -1,6 +1,7 @@
 package dev.eoslint.benchmarks.compare;
 
 import dev.eoslint.benchmarks.report.MapReport;
+import dev.eoslint.benchmarks.report.RelatedPlace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -90,7 +91,7 @@ final class Differences {
     int rise = weight(pair.after()) - weight(pair.before());
     if (pair.differsIn(Item::level)) {
       add(pair, rise < 0 ? Section.WEAKER : rise > 0 ? Section.STRONGER : Section.INFOS);
-    } else if (pair.hasTexts() && pair.differsIn(Item::evidence)) {
+    } else if (pair.differsIn(Item::evidence)) {
       changes.add(
           new Change(
               Section.EVIDENCE,
@@ -101,6 +102,23 @@ final class Differences {
     } else {
       add(pair, Section.MINOR);
     }
+    if (pair.before().isPresent() && pair.after().isPresent()) {
+      Section section =
+          weight(pair.before()) + weight(pair.after()) > 0 ? Section.PLACES : Section.INFOS;
+      places("lost", pair.before().get(), pair.after().get(), section);
+      places("gained", pair.after().get(), pair.before().get(), section);
+    }
+  }
+
+  /** A report folds a repeated mistake into one finding, so a lost place can be a lost warning. */
+  private void places(String fate, Item finding, Item counterpart, Section section) {
+    for (RelatedPlace each : finding.labelledBeyond(counterpart)) {
+      changes.add(
+          new Change(
+              section,
+              "%s place  %s  %s\n  %s"
+                  .formatted(fate, finding.subject(), each.place().where(), each.label())));
+    }
   }
 
   private static int weight(Optional<Item> finding) {
@@ -110,7 +128,7 @@ final class Differences {
   private void add(Pair pair, Section ifLevelDiffers) {
     if (pair.differsIn(Item::level)) {
       changes.add(new Change(ifLevelDiffers, pair.describe(Item::level)));
-    } else if (pair.isMoved() || (pair.hasTexts() && pair.differsIn(Item::text))) {
+    } else if (pair.isMoved() || pair.differsIn(Item::text)) {
       changes.add(new Change(Section.MINOR, pair.describe(Item::level)));
     }
   }

@@ -1,6 +1,7 @@
 package dev.eoslint.benchmarks.compare;
 
 import dev.eoslint.benchmarks.report.Place;
+import dev.eoslint.benchmarks.report.RelatedPlace;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
@@ -10,17 +11,24 @@ import java.util.stream.Stream;
  *
  * @param subject what a counterpart must share: the rule, the kind of gap, or what has the verdict
  * @param level the severity, the verdict, or where a gap is shown
- * @param text the message, the reason or the id; empty for a folded finding
+ * @param text the message, the reason or the id
  * @param evidence the evidence class, if any
- * @param related the places that explain it
+ * @param related the other places that the report shows with it
+ * @param labelled those that are no steps of a path
  */
 record Item(
-    String subject, Place place, String level, String text, String evidence, List<Place> related) {
+    String subject,
+    Place place,
+    String level,
+    String text,
+    String evidence,
+    List<Place> related,
+    List<RelatedPlace> labelled) {
 
   private static final int NEAR_LINES = 3;
 
   Item(String subject, Place place, String level, String text) {
-    this(subject, place, level, text, "", List.of());
+    this(subject, place, level, text, "", List.of(), List.of());
   }
 
   boolean samePlace(Item other) {
@@ -32,16 +40,28 @@ record Item(
   }
 
   boolean sameText(Item other) {
-    return !text.isEmpty() && text.equals(other.text);
+    return text.equals(other.text);
   }
 
-  /** Tells whether it can be {@code other}, reported at another place. */
+  /**
+   * Tells whether the newer {@code other} can be this item, reported at another place. It is no
+   * move if only this one points to the other: the first of two repeated mistakes may be lost.
+   */
   boolean isMoved(Item other) {
-    return pointsTo(other.place)
-        || other.pointsTo(place)
+    return other.pointsTo(place)
         || (sameText(other)
+            && !pointsTo(other.place)
             && (place.distance(other.place.file(), other.place.firstLine()) <= NEAR_LINES
                 || !Collections.disjoint(related, other.related)));
+  }
+
+  /** Returns its labelled places at which {@code other} has neither a label nor its message. */
+  List<RelatedPlace> labelledBeyond(Item other) {
+    List<String> shown =
+        Stream.concat(Stream.of(other.place), other.labelled.stream().map(RelatedPlace::place))
+            .map(Place::where)
+            .toList();
+    return labelled.stream().filter(each -> !shown.contains(each.place().where())).toList();
   }
 
   private boolean pointsTo(Place other) {

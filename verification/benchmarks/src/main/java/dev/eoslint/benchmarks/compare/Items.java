@@ -1,8 +1,6 @@
 package dev.eoslint.benchmarks.compare;
 
-import dev.eoslint.benchmarks.report.FoldedPlace;
 import dev.eoslint.benchmarks.report.MappedPipeline;
-import dev.eoslint.benchmarks.report.Place;
 import dev.eoslint.benchmarks.report.ReportedFinding;
 import dev.eoslint.benchmarks.report.ReportedGap;
 import java.util.ArrayList;
@@ -14,28 +12,19 @@ import java.util.stream.Stream;
 final class Items {
   private Items() {}
 
-  /** Returns an item for each place of a finding, however the report has folded them. */
   static List<Item> findings(List<ReportedFinding> findings) {
-    List<Item> items = new ArrayList<>();
-    for (ReportedFinding finding : findings) {
-      String level = finding.lowered() ? "info (strict: warning)" : finding.severity();
-      List<Place> explaining = new ArrayList<>(finding.related());
-      finding.folded().forEach(part -> explaining.remove(part.place()));
-      items.add(
-          new Item(
-              finding.rule(),
-              finding.place(),
-              level,
-              finding.message(),
-              finding.evidence(),
-              List.copyOf(explaining)));
-      for (FoldedPlace part : finding.folded()) {
-        // An error is never folded into another finding.
-        items.add(
-            new Item(part.rule(), part.place(), level.equals("error") ? "warning" : level, ""));
-      }
-    }
-    return List.copyOf(items);
+    return findings.stream()
+        .map(
+            finding ->
+                new Item(
+                    finding.rule(),
+                    finding.place(),
+                    finding.lowered() ? "info (strict: warning)" : finding.severity(),
+                    finding.message(),
+                    finding.evidence(),
+                    finding.related(),
+                    finding.labelled()))
+        .toList();
   }
 
   /** Returns a gap that both reports have only once. */
@@ -67,6 +56,12 @@ final class Items {
 
   private static Item verdict(String subject, MappedPipeline.Write write, MappedPipeline pipeline) {
     return new Item(
-        subject, write.place(), write.verdict(), write.id(), "", List.of(pipeline.place()));
+        subject,
+        write.place(),
+        write.verdict(),
+        write.id(),
+        "",
+        List.of(pipeline.place()),
+        List.of());
   }
 }

@@ -52,17 +52,12 @@ record Pair(Optional<Item> before, Optional<Item> after) {
     return differsIn(item -> item.place().where());
   }
 
-  /** The report does not give the message and the evidence of a folded finding. */
-  boolean hasTexts() {
-    return Stream.concat(before.stream(), after.stream()).noneMatch(item -> item.text().isEmpty());
-  }
-
   /** Describes it in a line that begins with {@code part}, and one with the text. */
   String describe(Function<Item, String> part) {
     String fate = before.isEmpty() ? "gained " : after.isEmpty() ? "lost " : "";
     String texts =
         Stream.concat(before.stream(), after.stream())
-            .map(item -> item.text().isEmpty() ? "(folded into another finding)" : item.text())
+            .map(Item::text)
             .distinct()
             .collect(Collectors.joining("\n  -> "));
     return fate

@@ -5,6 +5,7 @@ enum Section {
   NO_REPORT("Runs without a report"),
   WEAKER("Errors and warnings lost or lowered"),
   STRONGER("Errors and warnings gained or raised"),
+  PLACES("Related places of errors and warnings"),
   EXIT_CODES("Exit codes"),
   VERDICTS("Verdicts"),
   INFOS("Infos"),

@@ -2,15 +2,27 @@ package dev.eoslint.benchmarks.compare;
 
 import dev.eoslint.benchmarks.report.Checkout;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Finds the cases and repositories in folders. */
 final class TreeSearch {
+  private static final List<String> PROJECT_FILES =
+      List.of(
+          ".git",
+          "src",
+          "pom.xml",
+          "build.gradle",
+          "build.gradle.kts",
+          "settings.gradle",
+          "settings.gradle.kts");
+
   private final Map<Path, Tree> found = new LinkedHashMap<>();
   private final List<String> leftOut = new ArrayList<>();
 
@@ -32,7 +44,7 @@ final class TreeSearch {
         throw new IOException(
             "'"
                 + folder
-                + "' holds no case (a folder with EXPECT) and no repository (owner+name).");
+                + "' holds no case (a folder with EXPECT) and no repository (owner+name, a clone or a project).");
       }
     }
   }
@@ -48,7 +60,7 @@ final class TreeSearch {
 
   private boolean add(Checkout folder, String name, boolean descend) throws IOException {
     boolean isCase = Files.isRegularFile(folder.root().resolve(Tree.EXPECT));
-    if (isCase || folder.name().matches("[^+]+\\+[^+]+") || folder.classPath().isPresent()) {
+    if (isCase || (!isInCase(folder) && isRepository(folder))) {
       found.putIfAbsent(folder.root(), new Tree(name, folder, isCase));
       if (!isCase) {
         return true;
@@ -68,5 +80,26 @@ final class TreeSearch {
       leftOut.addAll(empty);
     }
     return isCase || holdsTrees;
+  }
+
+  private boolean isInCase(Checkout folder) {
+    return found.values().stream()
+        .anyMatch(tree -> tree.isCase() && folder.root().startsWith(tree.checkout().root()));
+  }
+
+  private static boolean isRepository(Checkout folder) throws IOException {
+    if (folder.name().matches("[^+]+\\+[^+]+") || folder.classPath().isPresent()) {
+      return true;
+    }
+    if (PROJECT_FILES.stream().map(folder.root()::resolve).noneMatch(Files::exists)) {
+      return false;
+    }
+    // A project that holds cases, as test-fixtures does, is only their container.
+    try (Stream<Path> files = Files.walk(folder.root())) {
+      return files.noneMatch(file -> file.endsWith(Tree.EXPECT));
+    } catch (UncheckedIOException unreadable) {
+      // The comparison of this tree names the trouble, and the others go on.
+      return true;
+    }
   }
 }

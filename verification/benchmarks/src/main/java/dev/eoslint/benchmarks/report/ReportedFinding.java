@@ -14,7 +14,7 @@ import java.util.List;
  * @param related the other places that the report shows with it
  * @param evidence its evidence class; empty if it has none
  * @param lowered whether it is an info that is a warning in strict mode
- * @param folded the other findings that it stands for
+ * @param labelled the related places without the steps of its path
  */
 public record ReportedFinding(
     String repository,
@@ -26,11 +26,11 @@ public record ReportedFinding(
     List<Place> related,
     String evidence,
     boolean lowered,
-    List<FoldedPlace> folded) {
+    List<RelatedPlace> labelled) {
 
   public ReportedFinding {
     related = List.copyOf(related);
-    folded = List.copyOf(folded);
+    labelled = List.copyOf(labelled);
   }
 
   /** Creates a finding without an evidence class. */

@@ -74,6 +74,6 @@ public record TreeReport(
         related,
         node.path("evidence").asText(),
         node.path("lowered").asBoolean(),
-        FoldedPlace.allOf(node));
+        Json.list(node.path("related"), RelatedPlace::of));
   }
 }

@@ -123,7 +123,7 @@ final class CompareCommandTest {
     write("t/b/EXPECT", "defaults\n");
     tree("c+d", WARNS, WARNS);
     write("t/c+d.classpath", "events.jar");
-    write("t/other/pom.xml", "");
+    write("t/other/notes.txt", "");
 
     Run run = run();
 

@@ -90,28 +90,29 @@ final class DifferencesTest {
     String folded = findings(warning(10, related(ALSO, 20)));
 
     assertThat(changes(folded, findings(WARNING)))
-        .containsExactly("WEAKER lost warning  send  A.java:20");
+        .containsExactly("PLACES lost place  send  A.java:20");
     assertThat(changes(folded, findings(warning(20))))
-        .containsExactly("WEAKER lost warning  send  A.java:10");
-    assertThat(changes(folded, findings(WARNING, warning(20)))).isEmpty();
+        .containsExactly(
+            "WEAKER lost warning  send  A.java:10", "STRONGER gained warning  send  A.java:20");
+  }
+
+  @Test
+  void aFoldedPlaceOnTheNextLineIsNoMove() throws Exception {
+    assertThat(changes(findings(warning(10, related(ALSO, 11))), findings(warning(11))))
+        .containsExactly(
+            "WEAKER lost warning  send  A.java:10", "STRONGER gained warning  send  A.java:11");
   }
 
   @Test
   void followsAWarningIntoTheErrorOfAnotherRule() throws Exception {
     String cause = finding("commit", "error", 5, "Early.");
-    String folded =
-        findings(
-            finding(
-                "commit",
-                "error",
-                5,
-                "Early.",
-                "'why': 'This is also the cause of send.'",
-                related("has the same cause", 10)));
+    String folded = findings(finding("commit", "error", 5, "Early.", related("in any words", 10)));
 
-    assertThat(changes(findings(cause, WARNING), folded)).isEmpty();
+    assertThat(changes(findings(cause, WARNING), folded))
+        .containsExactly(
+            "PLACES gained place  commit  A.java:10", "WEAKER lost warning  send  A.java:10");
     assertThat(changes(folded, findings(cause)))
-        .containsExactly("WEAKER lost warning  send  A.java:10");
+        .containsExactly("PLACES lost place  commit  A.java:10");
   }
 
   @Test
