@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Whatever Java code does, the run ends, tells what it gave up, and still reports what is wrong in
  * the file beside it.
  */
+@Tag("robustness")
 @Timeout(300)
 @Tag("slow")
 final class HostileJavaCodeTest {

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Whatever a Java file looks like, the run ends, tells what it gave up, and still reports what is
  * wrong in the file beside it.
  */
+@Tag("robustness")
 @Timeout(300)
 @Tag("slow")
 final class HostileJavaTextTest {
