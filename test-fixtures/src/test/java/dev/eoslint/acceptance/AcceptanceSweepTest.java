@@ -39,9 +39,7 @@ final class AcceptanceSweepTest {
           "variable-holds-one-of-two-functions",
           // The copy is a second poll of the same consumer.
           "loop-commit-timeout-ends-the-poll",
-          "poll-in-retrying-helper",
-          // A binding's ack mode is reported at only one of its acknowledgments.
-          "cloud-stream-header-is-null");
+          "poll-in-retrying-helper");
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path folder;

@@ -39,8 +39,12 @@ record InputJudgement(
     boolean transactional) {
 
   Stream<DeliveryHazard> hazards(ClientFact consumer) {
-    return Stream.of(anonymousGroup(), mismatch(), manualWithAutoCommit(consumer), reactive())
-        .flatMap(Optional::stream);
+    return Stream.of(
+            anonymousGroup().stream(),
+            mismatches(),
+            manualWithAutoCommit(consumer).stream(),
+            reactive().stream())
+        .flatMap(hazards -> hazards);
   }
 
   /** A listener that only updates its own instance is meant to have a group of its own. */
@@ -61,11 +65,12 @@ record InputJudgement(
     return binders.isComplete() && input.always(IneffectiveOptions::isAnonymous);
   }
 
-  private Optional<DeliveryHazard> mismatch() {
-    return mode.filter(known -> !listener.isReactive())
+  private Stream<DeliveryHazard> mismatches() {
+    return mode.stream()
+        .filter(known -> !listener.isReactive())
         .flatMap(
             known ->
-                placeOfMismatch(known)
+                placesOfMismatch(known)
                     .map(
                         site ->
                             new DeliveryHazard.AcknowledgmentMismatch(
@@ -77,9 +82,9 @@ record InputJudgement(
                                 CloudStreamWording.acknowledgments(known, input.first()))));
   }
 
-  private Optional<Site> placeOfMismatch(AckMode known) {
+  private Stream<Site> placesOfMismatch(AckMode known) {
     if (!known.isManual()) {
-      return trace.steps(Operation.Basic.ACKNOWLEDGE).map(TracedStep::site).findFirst();
+      return trace.steps(Operation.Basic.ACKNOWLEDGE).map(TracedStep::site).distinct();
     }
     boolean seesHeaders =
         listener.method().declaration().parameters().size() > 1
@@ -93,7 +98,7 @@ record InputJudgement(
             && !mayAcknowledge
             && trace.has(TracedStep::isWork)
             && !trace.has(Operation.Basic.ACKNOWLEDGE);
-    return Optional.of(listener.entry()).filter(entry -> neverCommits);
+    return Stream.of(listener.entry()).filter(entry -> neverCommits);
   }
 
   private Optional<DeliveryHazard> manualWithAutoCommit(ClientFact consumer) {
