@@ -11,6 +11,8 @@ readonly output=$scratch/output
 # Where .ci/build leaves the product: as users get it, and in a local repository for Maven's later runs.
 # That repository is this checkout's own, so no other build can replace its snapshots.
 readonly built_packages=$home/target/ci/packages local_repository=$home/target/ci/maven
+# To compile a plugin, Gradle first generates a jar of its API, which takes a minute. This home keeps it.
+readonly compiling_gradle_home=$home/target/ci/gradle-home
 
 fail() {
   printf 'FAILED: %s\n' "$1" >&2
