@@ -19,18 +19,33 @@ import java.util.stream.Stream;
  * the loss of mere side work. It weighs that against the pipeline's transaction and promised
  * guarantee, to decide whether the warning is worth a failed build.
  *
+ * @param loadGenerators those of the flows that only produce test data
  * @param isPromised whether a comment or setting promises that a flow loses nothing
  * @param isLocalSetting whether a place is a setting of a profile for local use or tests
  * @param newer lowers what rests on a release that is not supported yet
  */
 record MitigationPolicy(
     List<Flow> flows,
+    List<Flow> loadGenerators,
     Predicate<Flow> isPromised,
     Predicate<Site> isLocalSetting,
     NewerReleases newer) {
 
+  MitigationPolicy(
+      List<Flow> flows,
+      Predicate<Flow> isPromised,
+      Predicate<Site> isLocalSetting,
+      NewerReleases newer) {
+    this(
+        flows,
+        flows.stream().filter(Environments::isLoadGenerator).toList(),
+        isPromised,
+        isLocalSetting,
+        newer);
+  }
+
   MitigationPolicy withoutPromises() {
-    return new MitigationPolicy(flows, flow -> false, isLocalSetting, newer);
+    return new MitigationPolicy(flows, loadGenerators, flow -> false, isLocalSetting, newer);
   }
 
   /** Returns the problem as an info that says why, or unchanged if more is at stake. */
@@ -73,11 +88,15 @@ record MitigationPolicy(
         : Environments.isLocalFile(place);
   }
 
+  /** Every warning comes here, so the few load generators are asked before all flows are. */
   private boolean isOfLoadGenerator(Problem problem) {
-    return flowsOf(problem).findAny().isPresent()
-        && Stream.concat(
-                flowsOf(problem),
-                problem.related().stream().map(RelatedSite::site).flatMap(this::holding))
+    List<Site> places =
+        Stream.concat(Stream.of(problem.site()), problem.related().stream().map(RelatedSite::site))
+            .toList();
+    return loadGenerators.stream()
+            .anyMatch(flow -> places.stream().anyMatch(place -> holds(flow, place)))
+        && places.stream()
+            .flatMap(this::holding)
             .allMatch(flow -> Environments.isLoadGenerator(flow) && !asksForMore(flow));
   }
 
@@ -115,7 +134,10 @@ record MitigationPolicy(
   }
 
   private Stream<Flow> holding(Site place) {
-    return flows.stream()
-        .filter(flow -> FlowPlaces.bearsOn(place, flow) || FlowPlaces.isWorkOf(place, flow));
+    return flows.stream().filter(flow -> holds(flow, place));
+  }
+
+  private static boolean holds(Flow flow, Site place) {
+    return FlowPlaces.bearsOn(place, flow) || FlowPlaces.isWorkOf(place, flow);
   }
 }
