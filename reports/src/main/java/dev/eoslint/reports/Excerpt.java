@@ -62,9 +62,7 @@ record Excerpt(int firstLine, List<String> lines) {
     int last = Math.min(site.endLine() + 1, text.lineCount());
     int from = text.offset(first, 1);
     int to = text.offset(last, 1) + text.line(last).length();
-    // A text block or comment can open on any earlier line.
-    String source = text.content().substring(0, to);
-    char[] shown = source.toCharArray();
+    Window shown = new Window(text.content(), from, to);
     LiteralSecrets secrets = new LiteralSecrets(text.content(), freeText);
     for (FreeText whole : freeText) {
       if (whole.end() <= from || whole.start() >= to) {
@@ -76,21 +74,20 @@ record Excerpt(int firstLine, List<String> lines) {
       } else if (text.site(data.start(), data.end()).contains(site)) {
         // The finding is about a suppression comment.
         TOKEN
-            .matcher(source)
+            .matcher(text.content())
             .region(data.start() + data.opener().length(), data.end())
             .results()
             .filter(token -> !quoted.contains(token.group()) && !isSyntax(token))
-            .forEach(token -> mask(shown, token.start(), token.end(), '*'));
+            .forEach(token -> shown.mask(token.start(), token.end(), '*'));
       } else {
-        mask(shown, data.start(), data.end(), ' ');
+        shown.mask(data.start(), data.end(), ' ');
       }
     }
-    return new Excerpt(
-        first, new String(shown, from, to - from).lines().map(String::stripTrailing).toList());
+    return new Excerpt(first, shown.text().lines().map(String::stripTrailing).toList());
   }
 
   private static void maskLiteral(
-      char[] shown,
+      Window shown,
       FreeText literal,
       SourceText text,
       Site site,
@@ -106,8 +103,7 @@ record Excerpt(int firstLine, List<String> lines) {
     if (!isQuoted && !PublicSettings.isKey(value) && !PublicSettings.isValue(source, start, end)) {
       secrets.in(literal, value).stream()
           .map(index -> start + index)
-          .filter(index -> index < shown.length)
-          .forEach(index -> mask(shown, index, index + 1, '*'));
+          .forEach(index -> shown.mask(index, index + 1, '*'));
     }
   }
 
@@ -116,7 +112,8 @@ record Excerpt(int firstLine, List<String> lines) {
     int start = Math.min(site.startColumn() - 1, line.length());
     int end = site.endLine() == site.startLine() ? site.endColumn() - 1 : line.length();
     int key = keyOffset(line, start);
-    char[] shown = line.toCharArray();
+    int comment = line.indexOf(" #", end);
+    Window shown = new Window(line, 0, comment < 0 ? line.length() : comment);
 
     Matcher token = TOKEN.matcher(line);
     while (token.find()) {
@@ -128,12 +125,10 @@ record Excerpt(int firstLine, List<String> lines) {
                   && (quoted.contains(token.group())
                       || PublicSettings.isValue(line, token.start(), token.end())));
       if (!isPublic) {
-        mask(shown, token.start(), token.end(), '*');
+        shown.mask(token.start(), token.end(), '*');
       }
     }
-    int comment = line.indexOf(" #", end);
-    return new Excerpt(
-        site.startLine(), List.of(new String(shown, 0, comment < 0 ? shown.length : comment)));
+    return new Excerpt(site.startLine(), List.of(shown.text()));
   }
 
   private static boolean isSyntax(MatchResult token) {
@@ -152,11 +147,29 @@ record Excerpt(int firstLine, List<String> lines) {
     return inside.lookingAt() ? inside.start(1) : -1;
   }
 
-  private static void mask(char[] text, int start, int end, char mask) {
-    for (int index = start; index < end; index++) {
-      if (text[index] != '\n' && text[index] != '\r') {
-        text[index] = mask;
+  /** The part of a text that is shown. Offsets are those of the whole text. */
+  private static final class Window {
+    private final int from;
+    private final char[] shown;
+
+    Window(String text, int from, int to) {
+      this.from = from;
+      this.shown = text.substring(from, to).toCharArray();
+    }
+
+    /** A text block or comment can reach beyond the window on either side. */
+    void mask(int start, int end, char mask) {
+      for (int index = Math.max(start - from, 0);
+          index < Math.min(end - from, shown.length);
+          index++) {
+        if (shown[index] != '\n' && shown[index] != '\r') {
+          shown[index] = mask;
+        }
       }
+    }
+
+    String text() {
+      return new String(shown);
     }
   }
 }

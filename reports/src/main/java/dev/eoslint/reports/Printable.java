@@ -67,10 +67,12 @@ public final class Printable {
   }
 
   static boolean isObeyed(char character) {
-    return Character.isISOControl(character)
-        || isDirectionMark(character)
-        || Character.getType(character) == Character.LINE_SEPARATOR
-        || Character.getType(character) == Character.PARAGRAPH_SEPARATOR;
+    boolean printableAscii = character >= ' ' && character <= '~';
+    return !printableAscii
+        && (Character.isISOControl(character)
+            || isDirectionMark(character)
+            || Character.getType(character) == Character.LINE_SEPARATOR
+            || Character.getType(character) == Character.PARAGRAPH_SEPARATOR);
   }
 
   private static boolean isDirectionMark(char character) {

@@ -27,9 +27,10 @@ final class SarifRule {
     json.writeStringField("name", pascalCase(rule.name()));
     writeMessage(json, "shortDescription", cut(rule.title() + "."));
     writeMessage(json, "fullDescription", cut(rule.summary()));
+    String page = rule.page().text();
     json.writeObjectFieldStart("help");
-    json.writeStringField("text", PlainPage.of(rule.page().text()));
-    json.writeStringField("markdown", rule.page().text());
+    json.writeStringField("text", PlainPage.of(page));
+    json.writeStringField("markdown", page);
     json.writeEndObject();
     if (docs.isPresent()) {
       json.writeStringField("helpUri", docs.get().pageOf(rule.name()));
