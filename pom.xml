@@ -508,7 +508,8 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>${version.surefire}</version>
           <configuration>
-            <argLine>-Dfile.encoding=UTF-8 ${tests.jvm-options}</argLine>
+            <!-- Tests want throughput, not short pauses. -->
+            <argLine>-Dfile.encoding=UTF-8 -XX:+UseParallelGC ${tests.jvm-options}</argLine>
           </configuration>
         </plugin>
         <plugin>

@@ -64,7 +64,7 @@ final class Dialects {
   }
 
   static Triggers triggers(List<Dialect> dialects) {
-    return dialects.stream().map(Dialect::triggers).reduce(Triggers.NONE, Triggers::and);
+    return Triggers.union(dialects.stream().map(Dialect::triggers).toList());
   }
 
   /** Returns which classes in the jars of a module its framework registers. */

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.dialect.spi;
 
 import dev.eoslint.analyzer.knowledge.DataTable;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -18,9 +19,11 @@ public record Triggers(
   /** For a dialect that only models code that other dialects lead to. */
   public static final Triggers NONE = new Triggers(List.of(), List.of(), List.of(), List.of());
 
+  private static final List<String> TABLE = DataTable.lines(Triggers.class, "triggers.txt");
+
   /** Returns the words in a section of {@code triggers.txt}. */
   public static Triggers listed(String section) {
-    List<String> rows = DataTable.list(Triggers.class, "triggers.txt", section);
+    List<String> rows = DataTable.section(TABLE, section);
     return new Triggers(
         words(rows, "configuration: "),
         words(rows, "source: "),
@@ -37,14 +40,19 @@ public record Triggers(
 
   /** Returns the words of both. */
   public Triggers and(Triggers other) {
-    return new Triggers(
-        union(configuration, other.configuration),
-        union(source, other.source),
-        union(clients, other.clients),
-        union(hints, other.hints));
+    return union(List.of(this, other));
   }
 
-  private static List<String> union(List<String> first, List<String> second) {
-    return Stream.concat(first.stream(), second.stream()).distinct().toList();
+  /** Returns the words of all, in their order. */
+  public static Triggers union(List<Triggers> all) {
+    return new Triggers(
+        wordsOf(all, Triggers::configuration),
+        wordsOf(all, Triggers::source),
+        wordsOf(all, Triggers::clients),
+        wordsOf(all, Triggers::hints));
+  }
+
+  private static List<String> wordsOf(List<Triggers> all, Function<Triggers, List<String>> kind) {
+    return all.stream().map(kind).flatMap(List::stream).distinct().toList();
   }
 }
