@@ -34,7 +34,7 @@ final class CloudStreamApplication implements DialectSession {
     this.outputs = new Outputs(module.facts(), binders, clients);
     this.inputs =
         new Inputs(module.facts(), binders, clients, calls, new FailureHandling(binders, beans));
-    this.topologies = new Topologies(module.facts(), binders, clients);
+    this.topologies = new Topologies(module, binders, clients);
     this.functions =
         new BoundFunctions(module.facts(), binders, functionBeans, inputs, outputs, topologies);
     this.channels = new Channels(module, binders, beans, inputs, outputs);

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.dialect.cloudstream.binding.Binders;
 import dev.eoslint.analyzer.dialect.cloudstream.binding.Binding;
 import dev.eoslint.analyzer.dialect.cloudstream.binding.FunctionDefinition;
 import dev.eoslint.analyzer.dialect.cloudstream.binding.StreamsBinderSettings;
+import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.dialect.streams.BoundTopologies;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.interpreter.FunctionRoots;
@@ -14,6 +15,7 @@ import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.FlowFact;
 import dev.eoslint.analyzer.facts.FlowFacts;
 import dev.eoslint.analyzer.facts.StreamsFacts;
+import dev.eoslint.analyzer.kafka.ConfigKeys;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.DroppingHandler;
 import dev.eoslint.analyzer.model.Flow;
@@ -34,12 +36,14 @@ import java.util.stream.Stream;
  */
 final class Topologies {
   private final FactCollector facts;
+  private final ConfigKeys keys;
   private final Binders binders;
   private final BinderClients clients;
   private boolean found;
 
-  Topologies(FactCollector facts, Binders binders, BinderClients clients) {
-    this.facts = facts;
+  Topologies(ModuleContext module, Binders binders, BinderClients clients) {
+    this.facts = module.facts();
+    this.keys = module.keys();
     this.binders = binders;
     this.clients = clients;
   }
@@ -149,7 +153,7 @@ final class Topologies {
   private ClientFact add(String function, Binding input, Site site, boolean ownSettings) {
     List<ClientConfig> configs =
         input.views().stream()
-            .map(view -> StreamsBinderSettings.of(function, view, binders))
+            .map(view -> StreamsBinderSettings.of(function, view, binders, keys))
             .map(config -> ownSettings ? config : config.asIncomplete())
             .toList();
     configs.stream()

@@ -3,8 +3,10 @@ package dev.eoslint.analyzer.dialect.cloudstream.binding;
 import dev.eoslint.analyzer.config.spring.SpringNames;
 import dev.eoslint.analyzer.dialect.spring.boot.BootSettings;
 import dev.eoslint.analyzer.kafka.ClientRole;
+import dev.eoslint.analyzer.kafka.ConfigKeys;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.FrameworkDefault;
+import dev.eoslint.analyzer.model.IgnoredSetting;
 import dev.eoslint.analyzer.model.KeyNaming;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Value;
@@ -32,6 +34,8 @@ public final class StreamsBinderSettings {
   private static final String BINDER = STREAMS + ".binder";
   private static final String APPLICATION_ID = "application.id";
   private static final String REPLICATION = "replication.factor";
+  private static final String ISOLATION = "isolation.level";
+  private static final String CONSUMER_ISOLATION = "consumer." + ISOLATION;
   private static final String HANDLER = "deserialization-exception-handler";
   private static final Map<String, String> HANDLERS =
       Map.of(
@@ -47,7 +51,8 @@ public final class StreamsBinderSettings {
   private StreamsBinderSettings() {}
 
   /** Returns the configuration of {@code function}, whose first input is {@code view}. */
-  public static ClientConfig of(String function, BindingView view, Binders binders) {
+  public static ClientConfig of(
+      String function, BindingView view, Binders binders, ConfigKeys keys) {
     List<Setting> settings = new ArrayList<>();
     BootSettings.settingsOf(ClientRole.STREAMS, view.binder())
         .forEach(boot -> settings.add(view.spelled(boot)));
@@ -59,27 +64,32 @@ public final class StreamsBinderSettings {
         .filter(setting -> !setting.value().text().equals(Optional.of(SKIPPING_HANDLER)))
         .forEach(settings::add);
     settings.addAll(block(BINDER, view));
-    BootSettings.settingsOf(ClientRole.PRODUCER, view.binder()).stream()
-        .filter(boot -> !settings.contains(view.spelled(boot)))
-        .map(boot -> prefixed("producer.", view.spelled(boot)))
-        .toList()
-        .forEach(settings::add);
-    for (String side : List.of("consumer", "producer")) {
-      view.map(BINDER + "." + side + "-properties")
-          .forEach(setting -> settings.add(prefixed(side + ".", setting)));
-    }
+    List<Setting> ofClients = new StreamsBinderClients(BINDER, view, keys).settings();
+    List<Setting> overridden = new ArrayList<>(take(CONSUMER_ISOLATION, settings));
+    settings.addAll(ofClients);
     settings.addAll(block(BINDER + ".functions." + function, view));
+    // A binder that the binding names applies its configuration once more.
+    if (view.application()
+        .find(Binders.ROOT + ".bindings." + view.name() + ".binder")
+        .isPresent()) {
+      List<Setting> again = view.map(BINDER + ".configuration");
+      settings.removeAll(again);
+      settings.addAll(again);
+    }
     List<String> binding =
         List.of(STREAMS + ".default.consumer", STREAMS + ".bindings." + view.name() + ".consumer");
     binding.forEach(prefix -> settings.addAll(block(prefix, view)));
     // Unlike the binder's, the handler of a binding wins over its configuration.
     binding.forEach(prefix -> settings.addAll(handler(prefix, view)));
+    // Boot's consumer settings always hold a level, so one without the prefix never applies.
+    overridden.addAll(take(ISOLATION, settings));
+    boolean levelSet = settings.stream().anyMatch(each -> each.key().equals(CONSUMER_ISOLATION));
     boolean complete =
         binders.isComplete() && !binders.code().mentions("StreamsBuilderFactoryBean");
     return new ClientConfig(
         ClientRole.STREAMS,
         settings,
-        List.of(),
+        levelSet ? List.of() : overridden.stream().map(StreamsBinderSettings::ignored).toList(),
         List.of(new FrameworkDefault(REPLICATION, "-1", "the Kafka Streams binder sets it")),
         complete,
         view.application().profile(),
@@ -89,6 +99,19 @@ public final class StreamsBinderSettings {
                 BootSettings.mainFile(view.application()),
                 view.inBinder(BINDER + ".configuration."),
                 Map.of())));
+  }
+
+  private static List<Setting> take(String key, List<Setting> settings) {
+    List<Setting> taken = settings.stream().filter(each -> each.key().equals(key)).toList();
+    settings.removeAll(taken);
+    return taken;
+  }
+
+  private static IgnoredSetting ignored(Setting level) {
+    return new IgnoredSetting(
+        new Setting(ISOLATION, level.value(), level.site(), level.spelling(), false),
+        "The Kafka Streams binder overrides it with Spring Boot's consumer default.",
+        /* misplaced= */ false);
   }
 
   private static List<Setting> block(String prefix, BindingView view) {
@@ -126,10 +149,5 @@ public final class StreamsBinderSettings {
             .map(known -> Value.known(known.getValue(), handler.site()))
             .orElseGet(() -> Value.unknown(handler.site()));
     return new Setting(handler.key(), name, handler.site(), handler.spelling(), false);
-  }
-
-  private static Setting prefixed(String prefix, Setting setting) {
-    String key = setting.key().startsWith(prefix) ? setting.key() : prefix + setting.key();
-    return new Setting(key, setting.value(), setting.site(), setting.spelling(), false);
   }
 }
