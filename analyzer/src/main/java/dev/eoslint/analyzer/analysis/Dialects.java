@@ -18,9 +18,11 @@ import dev.eoslint.analyzer.dialect.settings.SettingsDialect;
 import dev.eoslint.analyzer.dialect.smallrye.SmallRyeDialect;
 import dev.eoslint.analyzer.dialect.spi.Dialect;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
+import dev.eoslint.analyzer.dialect.spi.ModulePart;
 import dev.eoslint.analyzer.dialect.spi.Triggers;
 import dev.eoslint.analyzer.dialect.spring.SpringDialect;
 import dev.eoslint.analyzer.dialect.spring.bean.ComponentScan;
+import dev.eoslint.analyzer.dialect.spring.bean.SeparateContexts;
 import dev.eoslint.analyzer.dialect.streams.StreamsDialect;
 import dev.eoslint.analyzer.dialect.timing.TimingDialect;
 import dev.eoslint.analyzer.dialect.topic.TopicDialect;
@@ -29,6 +31,7 @@ import dev.eoslint.analyzer.dialect.version.VersionDialect;
 import dev.eoslint.analyzer.environment.JarClasses;
 import dev.eoslint.analyzer.pipeline.FlowDialect;
 import dev.eoslint.analyzer.pipeline.suspect.ChainLosses;
+import dev.eoslint.analyzer.symbols.JavaProject;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -65,6 +68,11 @@ final class Dialects {
 
   static Triggers triggers(List<Dialect> dialects) {
     return Triggers.union(dialects.stream().map(Dialect::triggers).toList());
+  }
+
+  /** Returns the parts that a framework configures separately; none for an ordinary module. */
+  static List<ModulePart> partsOf(JavaProject project, Supplier<ModuleContext> module) {
+    return SeparateContexts.partsOf(project, module);
   }
 
   /** Returns which classes in the jars of a module its framework registers. */

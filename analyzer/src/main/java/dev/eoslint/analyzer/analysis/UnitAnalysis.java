@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.analysis;
 import dev.eoslint.analyzer.config.ConfigurationFiles;
 import dev.eoslint.analyzer.dialect.spi.DialectSession;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
+import dev.eoslint.analyzer.dialect.spi.ModulePart;
 import dev.eoslint.analyzer.dialect.spi.Triggers;
 import dev.eoslint.analyzer.engine.entry.EntryPoints;
 import dev.eoslint.analyzer.engine.entry.RelevanceFilter;
@@ -39,7 +40,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -51,6 +54,7 @@ final class UnitAnalysis {
   private final Configurations configurations;
   private final JavaProject project;
   private final Set<SourceFile> own;
+  private final List<String> programs;
   private final Set<Site> claimedMethods;
   private final ModuleContext context;
   private final JavaFrontend frontend;
@@ -60,7 +64,10 @@ final class UnitAnalysis {
       UnitInputs inputs,
       Workspace workspace,
       SourceTree sources,
-      ConfigurationFiles configuration) {
+      ConfigurationFiles configuration,
+      ModulePart part) {
+    this.programs = part.programs();
+    Set<SourceFile> foreign = part.foreign();
     AnalysisUnit unit = inputs.unit();
     Claims claimed = inputs.claimed();
     this.versions = inputs.versions();
@@ -71,6 +78,7 @@ final class UnitAnalysis {
     this.project =
         new JavaProject(
             files.treeOf(unit.classPath()),
+            foreign,
             frontend,
             name -> semantics.stream().anyMatch(each -> each.knowsType(name)));
     Configurations withoutJars =
@@ -81,7 +89,7 @@ final class UnitAnalysis {
             configuration,
             workspace.environment(),
             inputs.activeProfiles(),
-            claimed.files(),
+            withFilesOf(foreign, claimed.files(), project),
             project,
             JarClasses.NONE);
     this.own =
@@ -89,6 +97,7 @@ final class UnitAnalysis {
             .files()
             .of(unit.members())
             .filter(file -> !file.isInLibrary() && !claimed.files().contains(file.path()))
+            .filter(file -> !foreign.contains(file))
             .collect(Collectors.toSet());
     ModuleContext initial =
         new ModuleContext(
@@ -108,6 +117,24 @@ final class UnitAnalysis {
     this.context = initial.with(configurations);
   }
 
+  /** A file that only the code of another part names holds no stray settings of this one. */
+  private static Set<String> withFilesOf(
+      Set<SourceFile> foreign, Set<String> claimed, JavaProject project) {
+    if (foreign.isEmpty()) {
+      return claimed;
+    }
+    Stream<String> named =
+        project.sources().files().stream()
+            .filter(Configurations::isRelevant)
+            .filter(file -> !project.mentions(file.name() + '"'))
+            .filter(
+                file ->
+                    foreign.stream()
+                        .anyMatch(code -> project.contentOf(code).contains(file.name() + '"')))
+            .map(SourceFile::path);
+    return Stream.concat(claimed.stream(), named).collect(Collectors.toSet());
+  }
+
   /**
    * Analyses a unit, and reads files only through {@code sources} and {@code configuration}. If a
    * dialect fails, the unit has no facts: half of them could give false findings.
@@ -117,18 +144,30 @@ final class UnitAnalysis {
       Workspace workspace,
       SourceTree sources,
       ConfigurationFiles configuration) {
+    Function<ModulePart, UnitAnalysis> of =
+        part -> new UnitAnalysis(inputs, workspace, sources, configuration, part);
+    Supplier<UnitAnalysis> ofWhole = () -> of.apply(ModulePart.WHOLE);
+    UnitAnalysis whole = ofWhole.get();
+    try {
+      // The division gets symbols of its own: it resolves names before the dialects list theirs.
+      return Dialects.partsOf(whole.project, () -> ofWhole.get().context).stream()
+          .map(part -> deepEnough(of.apply(part), () -> of.apply(part)))
+          .reduce(UnitFacts::and)
+          .orElseGet(() -> deepEnough(whole, ofWhole));
+    } catch (CancellationException cancelled) {
+      throw cancelled;
+    } catch (RuntimeException | StackOverflowError | AssertionError | LinkageError fault) {
+      return whole.failed(inputs, fault);
+    }
+  }
+
+  /** Repeats an analysis until no listener has skipped a call that matters. */
+  private static UnitFacts deepEnough(UnitAnalysis first, Supplier<UnitAnalysis> again) {
     Set<Site> inDepth = new HashSet<>();
-    while (true) {
-      UnitAnalysis analysis = new UnitAnalysis(inputs, workspace, sources, configuration);
-      try {
-        UnitFacts facts = analysis.run(inDepth);
-        if (!inDepth.addAll(analysis.facts.flows().tooShallow())) {
-          return facts;
-        }
-      } catch (CancellationException cancelled) {
-        throw cancelled;
-      } catch (RuntimeException | StackOverflowError | AssertionError | LinkageError fault) {
-        return analysis.failed(inputs, fault);
+    for (UnitAnalysis analysis = first; ; analysis = again.get()) {
+      UnitFacts facts = analysis.run(inDepth);
+      if (!inDepth.addAll(analysis.facts.flows().tooShallow())) {
+        return facts;
       }
     }
   }
@@ -228,6 +267,9 @@ final class UnitAnalysis {
                 this::isClaimed));
     sessions.forEach(DialectSession::finish);
     sessions.forEach(DialectSession::conclude);
+    facts.sightings().stream()
+        .filter(client -> client.programs().isEmpty())
+        .forEach(client -> client.belongsToPrograms(programs));
 
     claimed.addAll(configurations.loadedByCode());
     interpreter.exhaustedRoots().forEach(method -> facts.addGap(exhausted(method)));

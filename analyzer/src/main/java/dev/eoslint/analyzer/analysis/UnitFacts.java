@@ -1,10 +1,14 @@
 package dev.eoslint.analyzer.analysis;
 
 import dev.eoslint.analyzer.coverage.Endpoint;
+import dev.eoslint.analyzer.link.Linker;
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.source.Notice;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +37,27 @@ record UnitFacts(
     Map<ApplicationModule, Set<String>> unseenTypes,
     List<Endpoint> endpoints,
     Optional<LibraryBudget.Overrun> overrun) {
+
+  /** Adds the facts of another part of the same unit. */
+  UnitFacts and(UnitFacts other) {
+    Map<ApplicationModule, Set<String>> unseen = new HashMap<>(unseenTypes);
+    other.unseenTypes.forEach(
+        (module, types) ->
+            unseen.merge(module, types, (own, more) -> new LinkedHashSet<>(union(own, more))));
+    return new UnitFacts(
+        Linker.join(model, other.model),
+        Claims.union(List.of(claimed, other.claimed)),
+        union(gaps, other.gaps),
+        union(notices, other.notices),
+        Set.copyOf(union(parsed, other.parsed)),
+        Map.copyOf(unseen),
+        union(endpoints, other.endpoints),
+        overrun.or(other::overrun));
+  }
+
+  private static <T> List<T> union(Collection<T> one, Collection<T> other) {
+    return Stream.concat(one.stream(), other.stream()).distinct().toList();
+  }
 
   UnitFacts withOverrun(Optional<LibraryBudget.Overrun> ofJars) {
     return new UnitFacts(model, claimed, gaps, notices, parsed, unseenTypes, endpoints, ofJars);

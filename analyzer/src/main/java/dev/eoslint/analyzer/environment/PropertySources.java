@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.environment;
 import dev.eoslint.analyzer.config.ConfigDocument;
 import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.ConfigFile;
+import dev.eoslint.analyzer.config.placeholder.Alternatives;
 import dev.eoslint.analyzer.config.spring.SpringEnvironment;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.AnnotationMembers;
@@ -18,7 +19,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -43,9 +43,6 @@ record PropertySources(List<ConfigDocument> documents, boolean complete) {
       Pattern.compile("(?:@|annotation\\.)PropertySources?\\b");
   private static final Pattern ON_CLASS_PATH =
       Pattern.compile("(?:classpath\\*?:)?(?:\\.?/)?([\\w./-]+)");
-
-  /** An expression, whose value is unknown. */
-  private static final String UNDECIDED = "#{undecided}";
 
   private static final List<String> OTHER_SOURCES =
       List.of("EnvironmentPostProcessor", "setDefaultProperties");
@@ -174,25 +171,33 @@ record PropertySources(List<ConfigDocument> documents, boolean complete) {
     return new PropertySources(documents, false);
   }
 
-  /** The order of two classes is that of a scan, so a key on which they differ is not known. */
+  /** The order of two classes is that of a scan, so a key on which they differ has either value. */
   private PropertySources beside(PropertySources other) {
-    Map<String, String> values = new HashMap<>();
-    documents.forEach(
-        document -> document.entries().forEach(entry -> values.put(entry.key(), entry.value())));
-    Set<String> disputed =
-        other.documents.stream()
-            .flatMap(document -> document.entries().stream())
-            .filter(entry -> !values.getOrDefault(entry.key(), entry.value()).equals(entry.value()))
-            .map(ConfigEntry::key)
-            .collect(Collectors.toSet());
+    Map<String, String> values = values();
+    Map<String, String> disputed = new HashMap<>();
+    other
+        .values()
+        .forEach(
+            (key, value) -> {
+              String rival = values.getOrDefault(key, value);
+              if (!rival.equals(value)) {
+                disputed.put(key, Alternatives.either(value, rival));
+              }
+            });
     return new PropertySources(
         Stream.concat(documents.stream(), other.documents.stream())
             .map(
                 document ->
                     document.map(
                         entry ->
-                            disputed.contains(entry.key()) ? entry.withValue(UNDECIDED) : entry))
+                            entry.withValue(disputed.getOrDefault(entry.key(), entry.value()))))
             .toList(),
         complete && other.complete);
+  }
+
+  private Map<String, String> values() {
+    return documents.stream()
+        .flatMap(document -> document.entries().stream())
+        .collect(Collectors.toMap(ConfigEntry::key, ConfigEntry::value, (first, last) -> last));
   }
 }

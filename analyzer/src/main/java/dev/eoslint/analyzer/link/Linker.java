@@ -99,6 +99,18 @@ public final class Linker {
         parts.merge(KafkaApplication::jobs, CheckpointedJob::site));
   }
 
+  /** Joins the models of two parts of one unit, which have no infrastructure yet. */
+  public static KafkaApplication join(KafkaApplication one, KafkaApplication other) {
+    return link(
+        List.of(one, other),
+        one.keys(),
+        one.versions(),
+        List.of(),
+        new BrokerSide(List.of(), List.of(), List.of()),
+        List.of(),
+        List.of());
+  }
+
   private static TransactionProtocol protocol(Parts<TransactionProtocol> parts) {
     return new TransactionProtocol(
         parts.merge(TransactionProtocol::calls, ProducerCall::site),

@@ -32,6 +32,7 @@ public final class JavaProject {
   private static final int FILES_PER_THREAD = 4;
 
   private final SourceTree sources;
+  private final SourceTree classPath;
   private final Frontend frontend;
   private final Predicate<String> knownLibraryType;
   private final TypeNames names = new TypeNames(this);
@@ -50,7 +51,24 @@ public final class JavaProject {
    *     on-demand imports are resolved with it
    */
   public JavaProject(SourceTree sources, Frontend frontend, Predicate<String> knownLibraryType) {
-    this.sources = sources;
+    this(sources, Set.of(), frontend, knownLibraryType);
+  }
+
+  /**
+   * Creates a project in which no search finds the {@code unlisted} files. A name still leads to
+   * their types and constants.
+   */
+  public JavaProject(
+      SourceTree classPath,
+      Set<SourceFile> unlisted,
+      Frontend frontend,
+      Predicate<String> knownLibraryType) {
+    this.classPath = classPath;
+    this.sources =
+        unlisted.isEmpty()
+            ? classPath
+            : classPath.restrictedTo(
+                classPath.files().stream().filter(file -> !unlisted.contains(file)).toList());
     this.frontend = frontend;
     this.knownLibraryType = knownLibraryType;
   }
@@ -136,7 +154,7 @@ public final class JavaProject {
     int dot = qualifiedName.lastIndexOf('.');
     String simpleName = qualifiedName.substring(dot + 1);
     String packageName = dot < 0 ? "" : qualifiedName.substring(0, dot);
-    for (SourceFile file : reference.nearestFirst(sources.javaFilesNamed(simpleName))) {
+    for (SourceFile file : reference.nearestFirst(classPath.javaFilesNamed(simpleName))) {
       if (packageOf(file).equals(packageName)) {
         JavaFile parsed = parsed(file);
         for (TypeDeclaration type : parsed.types()) {
@@ -198,7 +216,7 @@ public final class JavaProject {
 
   /** Returns whether a file in the package of a top-level type has its name. */
   boolean hasFileOf(String packageName, String simpleName) {
-    return sources.javaFilesNamed(simpleName).stream()
+    return classPath.javaFilesNamed(simpleName).stream()
         .anyMatch(file -> packageOf(file).equals(packageName));
   }
 

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.config.placeholder;
 
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
+import java.util.List;
 
 /**
  * Turns texts with placeholders into values.
@@ -64,6 +65,11 @@ public final class Placeholders {
       String text, Site site, PlaceholderSyntax syntax, PropertyLookup properties) {
     if (!mayHoldPlaceholder(text)) {
       return Value.known(text, site);
+    }
+    List<String> alternatives = Alternatives.in(text);
+    if (alternatives.size() > 1) {
+      return Value.oneOf(
+          alternatives.stream().map(each -> resolve(each, site, syntax, properties)).toList());
     }
     return text.length() > MAXIMUM_LENGTH
         ? Value.unknown(site)

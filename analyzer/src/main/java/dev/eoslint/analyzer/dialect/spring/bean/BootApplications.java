@@ -62,7 +62,7 @@ public final class BootApplications {
   }
 
   /** An annotation such as a company's {@code @EnablePlatform} may scan any package. */
-  private static boolean mayScanMore(TypeSymbol application) {
+  static boolean mayScanMore(TypeSymbol application) {
     return !application.isConcreteClass()
         || application.declaration().annotations().stream()
             .filter(annotation -> annotation.simpleName().startsWith("Enable"))

@@ -59,6 +59,7 @@ public final class ComponentScan implements JarClasses {
 
   private final ModuleContext module;
   private final Optional<TypeSymbol> application;
+  private final boolean withoutLauncher;
   private final BeanConditions conditions;
   private final AutoConfigurations autoConfigurations;
   private final Deferred<Boolean> known = new Deferred<>(this::follow);
@@ -85,10 +86,21 @@ public final class ComponentScan implements JarClasses {
 
   /** Follows only the registrations that begin at {@code application}, if it is given. */
   ComponentScan(ModuleContext module, Optional<TypeSymbol> application) {
+    this(module, application, /* withoutLauncher= */ false);
+  }
+
+  private ComponentScan(
+      ModuleContext module, Optional<TypeSymbol> application, boolean withoutLauncher) {
+    this.withoutLauncher = withoutLauncher;
     this.application = application;
     this.module = module;
     this.conditions = new BeanConditions(module);
     this.autoConfigurations = new AutoConfigurations(module);
+  }
+
+  /** Follows one class of a context, without the others that its launcher names. */
+  static ComponentScan ofSource(ModuleContext module, TypeSymbol source) {
+    return new ComponentScan(module, Optional.of(source), /* withoutLauncher= */ true);
   }
 
   boolean mayInclude(TypeSymbol type) {
@@ -246,7 +258,8 @@ public final class ComponentScan implements JarClasses {
   private boolean follow() {
     JavaProject project = module.project();
     seesApplication =
-        project.filesContaining(APPLICATION).stream().anyMatch(file -> isOwn(file.path()));
+        withoutLauncher
+            || project.filesContaining(APPLICATION).stream().anyMatch(file -> isOwn(file.path()));
     List<SourceFile> registrars =
         REGISTRARS.stream()
             .flatMap(word -> project.filesContaining(word).stream())
@@ -257,9 +270,9 @@ public final class ComponentScan implements JarClasses {
       return false;
     }
     autoConfigurations.listed().forEach(this::register);
-    Stream.of("SpringApplication", "SpringApplicationBuilder")
+    Launches.LAUNCHERS.stream()
         .flatMap(word -> project.filesContaining(word).stream())
-        .filter(file -> isOwn(file.path()))
+        .filter(file -> !withoutLauncher && isOwn(file.path()))
         .filter(
             file ->
                 application.stream()

@@ -36,6 +36,9 @@ final class BootValues {
           external.origins(),
           external.example());
     }
+    if (value instanceof Value.OneOf choice) {
+      return Value.oneOf(choice.alternatives().stream().map(each -> convert(key, each)).toList());
+    }
     if (!(value instanceof Value.Known known)) {
       return value;
     }

@@ -1,0 +1,8 @@
+package port;
+
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.PropertySource;
+
+@Configuration
+@PropertySource("classpath:quay.properties")
+class Quay {}
