@@ -1,5 +1,7 @@
 package dev.eoslint.analyzer.link;
 
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
+import dev.eoslint.analyzer.model.CommonPart;
 import dev.eoslint.analyzer.model.TransactionalIdentity;
 import dev.eoslint.analyzer.model.Value;
 import java.util.LinkedHashMap;
@@ -62,6 +64,10 @@ public record VariableDefaults(
   private Value withDefault(
       Value.External variable, Map<String, TransactionalIdentity.Assumption> assumed) {
     String name = variable.name();
+    if (LibraryName.BUILD_TOKEN.matches(name)) {
+      // Nothing at run time can set what the build has written into the file.
+      return new Value.Unknown(variable.origins(), Optional.of(CommonPart.BUILD_ARGUMENT));
+    }
     // A default such as ${HOSTNAME} shows that the author means the id to differ.
     Optional<Value> defined =
         variable.defaultValue().stream().allMatch(fallback -> fallback.text().isPresent())

@@ -176,7 +176,7 @@ final class ProjectTest {
         """);
 
     assertThat(filtered("application.yml", "@project.artifactId@-${project.name}-@zone@"))
-        .isEqualTo("pay-${project.name}-@zone@");
+        .isEqualTo("pay-${project.name}-@{zone}");
     assertThat(filtered("other.properties", "@project.name@")).isEqualTo("@project.name@");
   }
 

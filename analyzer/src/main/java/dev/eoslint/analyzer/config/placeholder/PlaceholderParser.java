@@ -69,7 +69,7 @@ final class PlaceholderParser {
       case '#' -> text.startsWith("#{", start) ? expression(start) : start;
       case '{' -> template(start);
       case '%' -> variable(start, WINDOWS_VARIABLE);
-      case '@' -> variable(start, FILTERED_NAME);
+      case '@' -> filtered(start);
       default -> start;
     };
   }
@@ -171,6 +171,15 @@ final class PlaceholderParser {
     }
     add(new TemplateExpression(values).parse(text.substring(start + 2, close)));
     return close + 2;
+  }
+
+  private int filtered(int start) {
+    Matcher mark = BuildValues.MARK.matcher(text).region(start, text.length());
+    if (!mark.lookingAt()) {
+      return variable(start, FILTERED_NAME);
+    }
+    add(values.named(BuildValues.variable(mark.group(1))));
+    return mark.end();
   }
 
   private int variable(int start, Pattern pattern) {

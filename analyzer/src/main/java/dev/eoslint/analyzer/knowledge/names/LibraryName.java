@@ -10,6 +10,11 @@ import java.util.stream.Stream;
  * Unlike a {@link Guess}, it can be checked against documentation.
  */
 public enum LibraryName {
+  // Builds
+  BUILD_TOKEN,
+  MAVEN_BUILD_VALUE,
+  GRADLE_BUILD_VALUE,
+
   // The JDK
   JDK_COLLECTION,
   CONCURRENT_QUEUE,

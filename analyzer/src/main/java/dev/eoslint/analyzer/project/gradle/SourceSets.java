@@ -1,5 +1,7 @@
 package dev.eoslint.analyzer.project.gradle;
 
+import dev.eoslint.analyzer.config.placeholder.BuildValues;
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.project.model.BuildSources;
 import dev.eoslint.analyzer.project.model.ResourceFilter;
 import dev.eoslint.analyzer.source.Folders;
@@ -20,12 +22,20 @@ final class SourceSets {
   private static final Pattern TEST =
       Pattern.compile("\\btest|Test|\\bit\\b(?!\\.)|\\bintegration");
 
+  /** Tokens that come from a file instead may hold placeholders for the application. */
+  private static final Pattern LISTED_TOKENS =
+      Pattern.compile("filter\\b.{0,60}ReplaceTokens.{0,30}tokens.{1,6}(?:\\[|mapOf)");
+
   private final String folder;
   private final List<Root> roots = new ArrayList<>();
   private final List<Expansion> expanded = new ArrayList<>();
 
-  /** A call of {@code expand}, whose values are only known if they are the project's properties. */
-  private record Expansion(List<String> includes, boolean ofProject) {}
+  /**
+   * A call of {@code expand} or {@code filter}, whose values are only known if they are the
+   * project's properties.
+   */
+  private record Expansion(
+      List<String> includes, ResourceFilter.Delimiter delimiter, boolean ofProject) {}
 
   SourceSets(String folder) {
     this.folder = folder;
@@ -72,7 +82,12 @@ final class SourceSets {
   void processResources(Statement statement, List<String> includes) {
     if (statement.name().equals("expand")) {
       expanded.add(
-          new Expansion(includes, statement.arguments().matches("[( ]*project\\.properties[ )]*")));
+          new Expansion(
+              includes,
+              ResourceFilter.Delimiter.GROOVY,
+              statement.arguments().matches("[( ]*project\\.properties[ )]*")));
+    } else if (LISTED_TOKENS.matcher(statement.text()).lookingAt()) {
+      expanded.add(new Expansion(includes, ResourceFilter.Delimiter.AT, /* ofProject= */ false));
     }
     List<String> matching =
         statement.name().equals("filesMatching") ? Expressions.strings(statement.text()) : includes;
@@ -95,11 +110,18 @@ final class SourceSets {
                                 root.folder(),
                                 expansion.includes(),
                                 List.of(),
-                                List.of(ResourceFilter.Delimiter.GROOVY),
+                                List.of(expansion.delimiter()),
                                 name ->
                                     Expressions.variable(name)
                                         .filter(any -> expansion.ofProject())
-                                        .flatMap(variables))))
+                                        .flatMap(variables)
+                                        .or(() -> standIn(name)))))
         .toList();
+  }
+
+  private static Optional<String> standIn(String expression) {
+    return Optional.of(expression)
+        .filter(LibraryName.GRADLE_BUILD_VALUE::matches)
+        .map(BuildValues::mark);
   }
 }

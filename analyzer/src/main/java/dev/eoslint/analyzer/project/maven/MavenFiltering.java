@@ -40,7 +40,11 @@ public final class MavenFiltering {
     String folder = inTree.pom().folder();
     MavenInvocation invocation = invocations.get(folder);
     if (invocation == null) {
-      return new BuildSection(inTree).filters(inTree::fixedProperty);
+      BuildSection declared = new BuildSection(inTree);
+      UnknownProperties unknown =
+          new UnknownProperties(
+              inTree, !declared.propertyFiles().isEmpty() || !declared.filterFiles().isEmpty());
+      return declared.filters(name -> inTree.fixedProperty(name).or(() -> unknown.standIn(name)));
     }
     EffectivePom pom = invoked(inTree, invocation);
     BuildSection build = new BuildSection(pom);
@@ -50,7 +54,8 @@ public final class MavenFiltering {
             pom,
             read(build.propertyFiles(), checkout, folder),
             read(build.filterFiles(), checkout, folder));
-    return build.filters(values::of);
+    UnknownProperties unknown = new UnknownProperties(pom, /* unreadFiles= */ false);
+    return build.filters(name -> values.of(name).or(() -> unknown.standIn(name)));
   }
 
   private EffectivePom invoked(EffectivePom inTree, MavenInvocation invocation) {

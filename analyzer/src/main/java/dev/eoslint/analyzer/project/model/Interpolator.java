@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.project.model;
 
+import dev.eoslint.analyzer.config.placeholder.BuildValues;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -32,9 +33,14 @@ public final class Interpolator {
     return text.indexOf('$') < 0 ? text : new Interpolator(properties).expanded(text, REFERENCE);
   }
 
-  /** Like {@link #expand}, for a text that has its references between at signs. */
+  /**
+   * Like {@link #expand}, for a text that has its references between at signs. Only a build reads
+   * those, so an unknown one is marked as its value.
+   */
   static String expandAtSigns(String text, Function<String, Optional<String>> properties) {
-    return new Interpolator(properties).expanded(text, AT_SIGNS);
+    return AT_SIGNS
+        .matcher(new Interpolator(properties).expanded(text, AT_SIGNS))
+        .replaceAll(unknown -> BuildValues.mark(unknown.group(1)));
   }
 
   private String expanded(String text, Pattern syntax) {

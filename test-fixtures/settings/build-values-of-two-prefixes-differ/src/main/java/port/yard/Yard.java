@@ -1,0 +1,12 @@
+package port.yard;
+
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.annotation.ComponentScan;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.PropertySource;
+
+@Configuration
+@ComponentScan
+@EnableAutoConfiguration
+@PropertySource("classpath:yard.properties")
+public class Yard {}
