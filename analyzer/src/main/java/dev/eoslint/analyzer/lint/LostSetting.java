@@ -1,7 +1,9 @@
 package dev.eoslint.analyzer.lint;
 
+import dev.eoslint.analyzer.model.Candidate;
+import dev.eoslint.analyzer.model.Candidate.Doubt;
 import dev.eoslint.analyzer.model.ClientConfig;
-import dev.eoslint.analyzer.model.Setting;
+import dev.eoslint.analyzer.model.SettingResolver;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.source.SourceTree;
@@ -41,29 +43,20 @@ record LostSetting(Cause cause, Site site, List<String> variables) {
    * @param creation where the client is made
    */
   static Optional<LostSetting> in(ClientConfig config, String key, Site creation) {
-    Optional<Setting> last = config.lastSetting(key);
-    if (last.isEmpty()) {
-      return config.complete() || config.unreadSource().isPresent()
-          ? Optional.empty()
-          : Optional.of(
-              config
-                  .unseen()
-                  .map(input -> new LostSetting(Cause.UNSEEN_INPUT, input.site(), List.of()))
-                  .orElseGet(
-                      () ->
-                          new LostSetting(
-                              Cause.UNSEEN_ORIGIN, config.siteOfMissing(creation), List.of())));
+    Candidate found = SettingResolver.resolve(config, key, creation, Optional::empty);
+    if (found.has(Doubt.UNSEEN_SETTINGS)) {
+      return Optional.of(
+          config
+              .unseen()
+              .map(input -> new LostSetting(Cause.UNSEEN_INPUT, input.site(), List.of()))
+              .orElseGet(() -> new LostSetting(Cause.UNSEEN_ORIGIN, found.site(), List.of())));
+    } else if (found.has(Doubt.CONDITION)) {
+      return Optional.of(new LostSetting(Cause.CONDITION, found.site(), List.of()));
     }
-    Setting setting = last.get();
-    Value value = setting.value();
-    if (setting.conditional() && !setting.overridable()) {
-      return Optional.of(new LostSetting(Cause.CONDITION, setting.site(), List.of()));
-    }
-    boolean stated =
-        value.text().isPresent()
-            || (value instanceof Value.External variable
-                && (variable.textByDefault().isPresent() || variable.example().isPresent()));
-    return stated ? Optional.empty() : Optional.of(ofValue(value, setting.site()));
+    return found
+        .setting()
+        .filter(any -> found.has(Doubt.UNKNOWN_VALUE))
+        .map(setting -> ofValue(setting.value(), setting.site()));
   }
 
   /** Returns why {@code value}, which is set at {@code site}, is unknown. */

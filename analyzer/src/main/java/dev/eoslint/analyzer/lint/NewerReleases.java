@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.lint;
 import dev.eoslint.analyzer.model.Client;
 import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.model.MainSetting;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionalIdentity;
@@ -12,7 +13,6 @@ import dev.eoslint.analyzer.rule.RelatedSite;
 import dev.eoslint.analyzer.rule.RuleDescription;
 import dev.eoslint.analyzer.rule.Severity;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -25,17 +25,6 @@ import java.util.stream.Stream;
  */
 record NewerReleases(List<NewerRelease> releases, KafkaApplication application) {
   private static final String TRANSACTIONAL_ID = "transactional.id";
-
-  /** The rules of the four checks that judge a setting, with its key. */
-  private static final Map<String, String> HEADLINE_KEYS =
-      Map.of(
-          "auto-commit-in-transactional-loop", "enable.auto.commit",
-          "pipeline-reads-uncommitted", "isolation.level",
-          "transactional-topic-read-uncommitted", "isolation.level",
-          "hardcoded-transactional-id", TRANSACTIONAL_ID,
-          "fixed-transactional-id-with-replicas", TRANSACTIONAL_ID,
-          "transactional-id-reused-across-files", TRANSACTIONAL_ID,
-          "transactional-id-shared-in-process", TRANSACTIONAL_ID);
 
   /** The rules of the four checks that judge a call, in a transaction that the author asked for. */
   private static final Set<String> HEADLINE_CALLS =
@@ -117,7 +106,7 @@ record NewerReleases(List<NewerRelease> releases, KafkaApplication application) 
 
   /** Returns whether it is one of the four mistakes, and no default of the framework causes it. */
   private boolean isWrittenDown(Problem problem, RuleDescription rule) {
-    String key = HEADLINE_KEYS.get(rule.name());
+    String key = MainSetting.judgedBy(rule.name()).map(MainSetting::key).orElse(null);
     return key == null
         ? HEADLINE_CALLS.contains(rule.name())
         : application.clients().stream()

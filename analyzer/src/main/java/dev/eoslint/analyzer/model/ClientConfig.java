@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.model;
 
 import dev.eoslint.analyzer.kafka.ClientRole;
 import dev.eoslint.analyzer.kafka.ConfigKeys;
+import dev.eoslint.analyzer.model.Candidate.Doubt;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -212,26 +213,33 @@ public record ClientConfig(
    * @param creation where the client is made
    */
   public Effective effective(String key, ConfigKeys keys, KafkaVersions versions, Site creation) {
-    Optional<Setting> last = lastSetting(key);
-    if (last.isPresent()) {
-      return last.get().conditional()
-          ? new Effective.CannotBeKnown()
-          : new Effective.SetHere(last.get());
-    }
-    if (!complete) {
+    Candidate found =
+        SettingResolver.resolve(
+            this, key, creation, () -> keys.defaultOf(role, key, versions.at(creation)));
+    if (found.has(Doubt.CONDITION, Doubt.OVERRIDABLE, Doubt.UNREAD_SOURCE, Doubt.UNSEEN_SETTINGS)) {
       return new Effective.CannotBeKnown();
+    } else if (found.setting().isPresent()) {
+      return new Effective.SetHere(found.setting().get());
     }
-    Optional<FrameworkDefault> framework =
-        frameworkDefaults.stream().filter(candidate -> candidate.key().equals(key)).findFirst();
-    if (framework.isPresent()) {
-      return new Effective.DefaultApplies(framework.get().value(), framework.get().explanation());
-    }
-    String version = versions.shownAt(creation).map(" in version %s"::formatted).orElse("");
-    return keys.defaultOf(role, key, versions.at(creation))
-        .<Effective>map(
-            value ->
-                new Effective.DefaultApplies(value, "Kafka's default%s applies".formatted(version)))
+    String explanation =
+        frameworkDefault(key)
+            .map(FrameworkDefault::explanation)
+            .orElseGet(
+                () ->
+                    "Kafka's default%s applies"
+                        .formatted(
+                            versions
+                                .shownAt(creation)
+                                .map(" in version %s"::formatted)
+                                .orElse("")));
+    return found
+        .text()
+        .<Effective>map(value -> new Effective.DefaultApplies(value, explanation))
         .orElseGet(Effective.CannotBeKnown::new);
+  }
+
+  Optional<FrameworkDefault> frameworkDefault(String key) {
+    return frameworkDefaults.stream().filter(each -> each.key().equals(key)).findFirst();
   }
 
   /** Returns the setting of {@code key} that was written last, conditional or not. */

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.model;
 
+import dev.eoslint.analyzer.model.Candidate.Doubt;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -23,7 +24,7 @@ public record SettingValue(Optional<String> text, Site site, Grounds caveats) {
   public static SettingValue of(
       List<ClientConfig> configs, String key, String fallback, Site creation) {
     return agreed(
-        configs.stream().map(config -> of(config, key, fallback, creation)).toList(),
+        configs.stream().map(config -> of(resolve(config, key, fallback, creation), key)).toList(),
         key,
         creation);
   }
@@ -47,26 +48,42 @@ public record SettingValue(Optional<String> text, Site site, Grounds caveats) {
                   .formatted(key, fallback)));
     }
     return agreed(
-        configs.stream().map(config -> assuming(config, key, fallback, creation)).toList(),
+        configs.stream()
+            .map(config -> assuming(resolve(config, key, fallback, creation), key))
+            .toList(),
         key,
         creation);
   }
 
-  private static SettingValue assuming(
+  private static Candidate resolve(
       ClientConfig config, String key, String fallback, Site creation) {
-    Optional<Setting> setting = config.lastSetting(key);
-    if (setting.filter(Setting::overridable).isPresent()) {
-      return ofValue(setting.get(), /* complete= */ false);
-    } else if (setting.isPresent() || config.complete()) {
-      return of(config, key, fallback, creation);
+    return SettingResolver.resolve(config, key, creation, () -> Optional.of(fallback));
+  }
+
+  private static SettingValue assuming(Candidate found, String key) {
+    Site site = found.site();
+    if (found.has(Doubt.CONDITION)) {
+      return unknown(
+          site, "%s is only set on some paths.".formatted(key), "Set it unconditionally.");
+    } else if (found.has(Doubt.UNKNOWN_VALUE, Doubt.EXAMPLE)) {
+      return unknown(
+          site,
+          "The value of %s could not be worked out from the sources.".formatted(key),
+          "Set it to a constant.");
     }
-    Site missing = config.siteOfMissing(creation);
-    String value = byDefault(config, key, fallback);
-    return known(
-        value,
-        missing,
-        Grounds.assumed(
-            missing, "Settings from outside the sources leave %s at %s.".formatted(key, value)));
+    String text = found.text().orElseThrow();
+    String assumption;
+    if (found.has(Doubt.VARIABLE_DEFAULT)) {
+      assumption =
+          "%s keeps its default, which sets %s.".formatted(found.variable().orElseThrow(), key);
+    } else if (found.has(Doubt.UNREAD_SOURCE, Doubt.UNSEEN_SETTINGS)) {
+      assumption = "Settings from outside the sources leave %s at %s.".formatted(key, text);
+    } else if (found.has(Doubt.OVERRIDABLE) || !found.config().complete()) {
+      assumption = "No setting from outside the sources overrides %s.".formatted(key);
+    } else {
+      return known(text, site, Grounds.NONE);
+    }
+    return known(text, site, Grounds.assumed(site, assumption));
   }
 
   private static SettingValue agreed(List<SettingValue> all, String key, Site creation) {
@@ -94,70 +111,24 @@ public record SettingValue(Optional<String> text, Site site, Grounds caveats) {
             first.text, first.site, Grounds.all(all.stream().map(SettingValue::caveats)));
   }
 
-  private static SettingValue of(ClientConfig config, String key, String fallback, Site creation) {
-    Optional<Setting> setting = config.lastSetting(key);
-    Site missing = config.siteOfMissing(creation);
-    if (setting.isPresent()) {
-      return of(setting.get(), config.complete());
-    } else if (!config.complete()) {
+  private static SettingValue of(Candidate found, String key) {
+    Site site = found.site();
+    if (found.has(Doubt.UNREAD_SOURCE, Doubt.UNSEEN_SETTINGS)) {
       return unknown(
-          missing,
+          site,
           "Settings from outside the sources can set %s.".formatted(key),
           "Set it in the sources.");
-    }
-    return known(byDefault(config, key, fallback), missing, Grounds.NONE);
-  }
-
-  private static String byDefault(ClientConfig config, String key, String fallback) {
-    return config.frameworkDefaults().stream()
-        .filter(each -> each.key().equals(key))
-        .map(FrameworkDefault::value)
-        .findFirst()
-        .orElse(fallback);
-  }
-
-  private static SettingValue of(Setting setting, boolean complete) {
-    if (setting.overridable()) {
+    } else if (found.has(Doubt.OVERRIDABLE)) {
       return new SettingValue(
           Optional.empty(),
-          setting.site(),
+          site,
           Grounds.open(
               Grounds.Doubt.LOSS_AND_DUPLICATE,
-              setting.site(),
-              "Settings from outside the sources can override %s.".formatted(setting.key()),
+              site,
+              "Settings from outside the sources can override %s.".formatted(key),
               "Set it after them."));
     }
-    return setting.conditional()
-        ? unknown(
-            setting.site(),
-            "%s is only set on some paths.".formatted(setting.key()),
-            "Set it unconditionally.")
-        : ofValue(setting, complete);
-  }
-
-  private static SettingValue ofValue(Setting setting, boolean complete) {
-    String key = setting.key();
-    Site site = setting.site();
-    Value value = setting.value();
-    if (value.text().isPresent()) {
-      return known(
-          value.text().get(),
-          site,
-          complete
-              ? Grounds.NONE
-              : Grounds.assumed(
-                  site, "No setting from outside the sources overrides %s.".formatted(key)));
-    } else if (value instanceof Value.External external && external.textByDefault().isPresent()) {
-      return known(
-          external.textByDefault().orElseThrow(),
-          site,
-          Grounds.assumed(
-              site, "%s keeps its default, which sets %s.".formatted(external.name(), key)));
-    }
-    return unknown(
-        site,
-        "The value of %s could not be worked out from the sources.".formatted(key),
-        "Set it to a constant.");
+    return assuming(found, key);
   }
 
   private static SettingValue known(String text, Site site, Grounds caveats) {

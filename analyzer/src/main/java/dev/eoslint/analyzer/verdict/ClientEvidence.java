@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.verdict;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.model.Claim;
 import dev.eoslint.analyzer.model.Client;
+import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Consumer;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.Grounds;
@@ -12,6 +13,7 @@ import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.Servers;
 import dev.eoslint.analyzer.model.Setting;
+import dev.eoslint.analyzer.model.SettingResolver;
 import dev.eoslint.analyzer.model.SettingValue;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
@@ -36,8 +38,33 @@ record ClientEvidence(Flow flow, Surroundings surroundings) {
     return SettingValue.of(client.configs(), key, fallback, client.creation());
   }
 
+  /** As for a finding, a base does not count if a profile for production overrides it. */
   private static SettingValue assumed(Client client, String key, String fallback) {
-    return SettingValue.assuming(client.configs(), key, fallback, client.creation());
+    SettingValue inAll = SettingValue.assuming(client.configs(), key, fallback, client.creation());
+    if (inAll.text().isPresent()
+        || client.configs().stream()
+            .noneMatch(config -> SettingResolver.isLeftToDeployedProfile(client, config, key))) {
+      return inAll;
+    }
+    List<ClientConfig> deployed =
+        client.configs().stream().filter(config -> config.profile().isPresent()).toList();
+    SettingValue value = SettingValue.assuming(deployed, key, fallback, client.creation());
+    String profiles =
+        deployed.stream()
+            .flatMap(config -> config.profile().stream())
+            .distinct()
+            .collect(Collectors.joining("' or '"));
+    return value.text().isEmpty()
+        ? inAll
+        : new SettingValue(
+            value.text(),
+            value.site(),
+            value
+                .caveats()
+                .and(
+                    Grounds.assumed(
+                        value.site(),
+                        "Production activates the profile '%s'.".formatted(profiles))));
   }
 
   private static Stream<Setting> settings(Client client, String key) {
