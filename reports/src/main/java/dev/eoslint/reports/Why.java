@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.SuppressedFinding;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.DeadBranch;
+import dev.eoslint.analyzer.model.DeployedSetting;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.guarantee.PipelineVerdict;
 import dev.eoslint.analyzer.rule.Finding;
@@ -39,12 +40,14 @@ record Why(
                         each.deadBranches().stream()
                             .filter(it -> placesOf(it).anyMatch(asked))
                             .toList(),
-                        each.guesses().stream().filter(it -> asked.test(it.site())).toList()))
+                        each.guesses().stream().filter(it -> asked.test(it.site())).toList(),
+                        each.settings()))
             .filter(
                 each ->
                     !each.code().isEmpty()
                         || !each.suspects().isEmpty()
                         || !each.deadBranches().isEmpty()
+                        || each.settings().stream().map(DeployedSetting::site).anyMatch(asked)
                         || each.pipeline().extent().stream().anyMatch(asked))
             .toList();
     return new Why(

@@ -3,6 +3,7 @@ package dev.eoslint.reports;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.model.DeadBranch;
+import dev.eoslint.analyzer.model.DeployedSetting;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Suspect;
 import dev.eoslint.analyzer.model.UsedGuess;
@@ -11,6 +12,7 @@ import dev.eoslint.analyzer.rule.Finding;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
 
@@ -64,6 +66,7 @@ public record WhyReport(String file, OptionalInt line, boolean json, String tool
           JsonFields.objects(
               out, "deadBranches", each.deadBranches(), branch -> write(branch, out));
           JsonFields.objects(out, "guesses", each.guesses(), guess -> write(guess, out));
+          JsonFields.objects(out, "settings", each.settings(), setting -> write(setting, out));
         });
     JsonFields.objects(out, "searchedFrom", why.searchedFrom(), each -> write(each, out));
     JsonFields.objects(out, "findings", why.findings(), finding -> write(finding, out));
@@ -124,5 +127,22 @@ public record WhyReport(String file, OptionalInt line, boolean json, String tool
           out.writeStringField("name", call.name());
           JsonFields.location(out, call.site());
         });
+  }
+
+  private static void write(DeployedSetting setting, JsonGenerator out) throws IOException {
+    out.writeStringField("environment", setting.environment());
+    out.writeStringField("key", setting.setting().key());
+    writeIfPresent("profile", setting.profile(), out);
+    writeIfPresent("value", setting.value(), out);
+    writeIfPresent("instances", setting.sharing().map(Wording::identifier), out);
+    out.writeStringField("certainty", Wording.identifier(setting.certainty()));
+    JsonFields.location(out, setting.site());
+  }
+
+  private static void writeIfPresent(String field, Optional<String> text, JsonGenerator out)
+      throws IOException {
+    if (text.isPresent()) {
+      out.writeStringField(field, text.get());
+    }
   }
 }

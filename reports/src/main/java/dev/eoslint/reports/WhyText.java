@@ -6,9 +6,12 @@ import static java.util.stream.Collectors.toList;
 
 import dev.eoslint.analyzer.lint.Inspection;
 import dev.eoslint.analyzer.lint.SuppressedFinding;
+import dev.eoslint.analyzer.model.Certainty;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.DeadBranch;
+import dev.eoslint.analyzer.model.DeployedSetting;
 import dev.eoslint.analyzer.model.Grounds;
+import dev.eoslint.analyzer.model.Provenance;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Suspect;
 import dev.eoslint.analyzer.model.Suspect.Kind;
@@ -89,7 +92,38 @@ record WhyText(Why why, String file, boolean oneLine) {
       lines.add("  Uses this %s.%s".formatted(asked(), outlook(pipeline.pipeline())));
     }
     lines.addAll(guesses(pipeline.guesses()));
+    grouped(
+            pipeline.settings().stream().filter(each -> !each.environment().isEmpty()),
+            DeployedSetting::setting)
+        .forEach(
+            (setting, values) -> {
+              lines.add("  %s in each environment:".formatted(setting.key()));
+              values.forEach(each -> lines.add("    " + valueIn(each)));
+            });
     return lines;
+  }
+
+  private String valueIn(DeployedSetting setting) {
+    String value =
+        setting
+            .value()
+            .orElse(
+                switch (setting.sharing().orElse(Provenance.Sharing.UNKNOWN)) {
+                  case SAME -> "the same in all instances";
+                  case DIFFERENT -> "unique to each instance";
+                  case UNKNOWN -> "not known";
+                });
+    boolean assumed =
+        setting.certainty() != Certainty.PROVEN && setting.certainty() != Certainty.UNKNOWN;
+    return "%s%s: %s%s (%s)"
+        .formatted(
+            setting.environment(),
+            setting.profile().map(" with the profile '%s'"::formatted).orElse(""),
+            assumed ? "assumed to be " : "",
+            value,
+            setting.byDefault() && setting.value().isPresent()
+                ? "the default"
+                : place(setting.site()));
   }
 
   /** A loss on the map can come from a place without a suspect, such as a setting. */

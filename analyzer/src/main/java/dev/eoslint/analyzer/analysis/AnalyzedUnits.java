@@ -1,10 +1,13 @@
 package dev.eoslint.analyzer.analysis;
 
 import dev.eoslint.analyzer.model.CoverageGap;
+import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.project.AnalysisUnit;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceTree;
+import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -12,11 +15,13 @@ import java.util.stream.Stream;
 /**
  * The facts of the units, with the libraries that they were found to need.
  *
+ * @param units for each combination of environments. A unit whose settings are equal in several has
+ *     the same facts in them
  * @param withLibraries the sources and the files of those libraries
  * @param gaps the jars that could not be read
  */
 record AnalyzedUnits(
-    Map<AnalysisUnit, UnitFacts> units, SourceTree withLibraries, List<CoverageGap> gaps) {
+    List<Map<AnalysisUnit, UnitFacts>> units, SourceTree withLibraries, List<CoverageGap> gaps) {
   /** An SDK, the client that it wraps, and what that one uses. */
   private static final int MAX_ROUNDS = 3;
 
@@ -24,7 +29,11 @@ record AnalyzedUnits(
    * Only the analysis shows which libraries get records, so it runs again when it has found some.
    */
   static AnalyzedUnits of(
-      Workspace workspace, SourceTree sources, List<SourceFile> reported, ReadOptions options) {
+      List<Workspace> combinations,
+      SourceTree sources,
+      List<SourceFile> reported,
+      ReadOptions options) {
+    Workspace workspace = combinations.get(0);
     try (LibraryReading jars =
         new LibraryReading(
             options.classPaths(),
@@ -44,8 +53,18 @@ record AnalyzedUnits(
         }
         units = deeper;
       }
-      return new AnalyzedUnits(units, jars.tree(), jars.gaps());
+      List<Map<AnalysisUnit, UnitFacts>> all = new ArrayList<>(List.of(units));
+      combinations.stream()
+          .skip(1)
+          .forEach(other -> all.add(withinBudget(other, jars, reported, caches)));
+      return new AnalyzedUnits(all, jars.tree(), jars.gaps());
     }
+  }
+
+  Map<AnalysisUnit, KafkaApplication> modelsIn(int combination) {
+    Map<AnalysisUnit, KafkaApplication> models = new LinkedHashMap<>();
+    units.get(combination).forEach((unit, facts) -> models.put(unit, facts.model()));
+    return models;
   }
 
   private static Map<AnalysisUnit, UnitFacts> withinBudget(

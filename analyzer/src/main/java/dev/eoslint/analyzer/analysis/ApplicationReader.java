@@ -13,19 +13,17 @@ import dev.eoslint.analyzer.frontend.java.parse.JavaFileParser;
 import dev.eoslint.analyzer.infra.broker.BrokerReader;
 import dev.eoslint.analyzer.infra.broker.BrokerSettings;
 import dev.eoslint.analyzer.infra.broker.BrokerSide;
+import dev.eoslint.analyzer.infra.deployment.DeploymentEnvironment;
 import dev.eoslint.analyzer.infra.deployment.DeploymentReader;
 import dev.eoslint.analyzer.infra.deployment.Deployments;
-import dev.eoslint.analyzer.infra.deployment.StatedConfiguration;
 import dev.eoslint.analyzer.infra.deployment.StatedDeployments;
 import dev.eoslint.analyzer.link.Linker;
 import dev.eoslint.analyzer.model.CoverageGap;
-import dev.eoslint.analyzer.model.Deployment;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.KafkaVersions;
 import dev.eoslint.analyzer.model.RuntimeFacts;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Site;
-import dev.eoslint.analyzer.project.AnalysisUnit;
 import dev.eoslint.analyzer.project.BuildFiles;
 import dev.eoslint.analyzer.project.ModuleFiles;
 import dev.eoslint.analyzer.project.ModuleVersions;
@@ -39,13 +37,13 @@ import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceTree;
 import dev.eoslint.analyzer.source.TriggerWords;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Reads the Kafka application out of a tree. Needs a deep stack for deeply nested code. */
 public final class ApplicationReader {
@@ -96,14 +94,19 @@ public final class ApplicationReader {
     Modules modules =
         graph.withServices(
             module -> launches(moduleFiles.treeOf(List.of(module)), dialects, notices));
+    RuntimeFacts runtime = options.runtime();
     Deployments deployments =
         options
             .cache()
             .deployments
-            .get(sources, modules, tree -> DeploymentReader.read(files.readingFrom(tree), modules));
-    RuntimeFacts runtime = options.runtime();
+            .get(
+                sources,
+                List.of(modules, runtime.configuration()),
+                tree ->
+                    DeploymentReader.read(
+                        files.readingFrom(tree), modules, runtime.configuration()));
     StatedDeployments stated = new StatedDeployments(runtime.instances(), modules);
-    StatedConfiguration configuration = new StatedConfiguration(files, modules);
+    List<DeploymentEnvironment> combinations = deployments.combinations();
     KafkaVersions versions =
         ModuleVersions.read(buildFiles, modules)
             .versions(options.kafkaVersion(), libraries.keys().newestRelease());
@@ -113,7 +116,7 @@ public final class ApplicationReader {
             modules,
             moduleFiles,
             files,
-            configuration.over(deployments.environment(), runtime.configuration()),
+            combinations.get(0),
             runtime.activeProfiles().stream().map(RuntimeFacts.Profile::name).toList(),
             versions,
             libraries,
@@ -122,24 +125,33 @@ public final class ApplicationReader {
             Map.of(),
             options.demand());
     AnalyzedUnits analyzed =
-        AnalyzedUnits.of(workspace, sources, kotlin.inPlaceOf(reported), options);
-    Collection<UnitFacts> units = analyzed.units().values();
+        AnalyzedUnits.of(
+            combinations.stream().map(workspace::in).toList(),
+            sources,
+            kotlin.inPlaceOf(reported),
+            options);
+    List<UnitFacts> units =
+        analyzed.units().stream().flatMap(each -> each.values().stream()).toList();
 
     Map<SourceFile, ConfigFile> aboutKafka = new LinkedHashMap<>();
     sources.files().stream()
         .filter(Configurations::isRelevant)
         .filter(SourceFile::matters)
         .forEach(file -> files.read(file).ifPresent(content -> aboutKafka.put(file, content)));
-    List<Deployment> deployed = stated.addTo(deployments.all());
     BrokerSide brokers = BrokerReader.read(files, deployments.containers(), modules);
     List<Setting> brokerSettings = BrokerSettings.in(aboutKafka);
-    Map<AnalysisUnit, KafkaApplication> byUnit = new LinkedHashMap<>();
-    analyzed.units().forEach((unit, facts) -> byUnit.put(unit, facts.model()));
     UnitModels models =
         new UnitModels(
             modules,
-            byUnit,
-            parts ->
+            IntStream.range(0, combinations.size())
+                .mapToObj(
+                    index ->
+                        new UnitModels.Combination(
+                            combinations.get(index).names(),
+                            stated.addTo(deployments.in(combinations.get(index))),
+                            analyzed.modelsIn(index)))
+                .toList(),
+            (parts, deployed) ->
                 Linker.link(
                     parts,
                     libraries.keys(),
@@ -149,11 +161,14 @@ public final class ApplicationReader {
                     brokerSettings,
                     runtime.transactionalTopics()),
             module -> launches(moduleFiles.treeOf(List.of(module)), dialects, notices));
-    KafkaApplication application = models.linked(byUnit.keySet());
+    KafkaApplication application = models.linked(models.all());
+    UntiedConfiguration untied =
+        new UntiedConfiguration(workspace, deployments, application, sources.files());
 
     notices.addAll(sources.notices());
     notices.addAll(stated.notes());
-    notices.addAll(configuration.errors());
+    notices.addAll(deployments.errors());
+    notices.addAll(untied.errors(models.all()));
     aboutKafka
         .values()
         .forEach(content -> notices.addAll(deployments.withoutGaps(content.notices())));
@@ -162,8 +177,7 @@ public final class ApplicationReader {
     gaps.addAll(VersionGaps.of(sources, modules, versions));
     gaps.addAll(deployments.gaps());
     gaps.addAll(analyzed.gaps());
-    gaps.addAll(
-        new UntiedConfiguration(workspace, application).gapsIn(reported, deployments.gaps()));
+    gaps.addAll(untied.gapsIn(reported));
     units.forEach(unit -> gaps.addAll(unit.gaps()));
     Set<String> parsed =
         units.stream().flatMap(unit -> unit.parsed().stream()).collect(Collectors.toSet());
@@ -178,7 +192,9 @@ public final class ApplicationReader {
             List.copyOf(notices),
             List.copyOf(gaps),
             Brokers.ofKafka(
-                units.stream().flatMap(unit -> unit.endpoints().stream()).toList(),
+                analyzed.units().get(0).values().stream()
+                    .flatMap(unit -> unit.endpoints().stream())
+                    .toList(),
                 sources,
                 aboutKafka),
             (int)
@@ -194,7 +210,8 @@ public final class ApplicationReader {
             new UnreadLibraries(sources, modules, options.classPaths()),
             Set.of(),
             Set.of(),
-            NewerRelease.in(modules, versions)));
+            NewerRelease.in(modules, versions),
+            untied.settings()));
   }
 
   /** A module on which a dialect fails stays a library, whose code its users still analyze. */

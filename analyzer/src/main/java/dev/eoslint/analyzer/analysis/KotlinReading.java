@@ -91,7 +91,8 @@ final class KotlinReading {
         read.lacksLibraries(),
         kotlin.readFiles(),
         kotlin.outdatedFiles(),
-        read.newerReleases());
+        read.newerReleases(),
+        read.unattached());
   }
 
   private record Results(

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.analysis;
 
 import dev.eoslint.analyzer.config.AttachedFile;
+import dev.eoslint.analyzer.config.spring.ProfileActivation;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.library.ClassPath;
 import dev.eoslint.analyzer.model.ApplicationModule;
@@ -38,6 +39,8 @@ record UnitInputs(
       boolean service,
       ModuleDependencies dependencies,
       Map<String, Value> variables,
+      Map<String, Set<String>> unset,
+      ProfileActivation activation,
       boolean packaged,
       List<AttachedFile> attached,
       Set<String> attachedSources) {}
@@ -56,6 +59,8 @@ record UnitInputs(
                         graph.isService(module),
                         graph.dependenciesOf(module),
                         workspace.environment().variables(module),
+                        workspace.environment().of(module).unset(),
+                        workspace.environment().of(module).activation(),
                         graph.isPackaged(module),
                         workspace.environment().attachedTo(module),
                         workspace.environment().attachedSources()))

@@ -3,23 +3,41 @@ package dev.eoslint.analyzer.analysis;
 import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.ConfigFile;
 import dev.eoslint.analyzer.config.EmbeddedFile;
+import dev.eoslint.analyzer.config.Stages;
 import dev.eoslint.analyzer.config.microprofile.MicroProfileConfig;
+import dev.eoslint.analyzer.config.spring.ProfileActivation;
 import dev.eoslint.analyzer.config.spring.SpringEnvironment;
+import dev.eoslint.analyzer.infra.deployment.Deployments;
+import dev.eoslint.analyzer.infra.deployment.Environment;
+import dev.eoslint.analyzer.infra.deployment.StatedFile;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
+import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.AssumedSettings;
 import dev.eoslint.analyzer.model.Client;
+import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Environments;
 import dev.eoslint.analyzer.model.IgnoredSetting;
 import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.model.MainSetting;
+import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.project.AnalysisUnit;
+import dev.eoslint.analyzer.project.AnalysisUnits;
+import dev.eoslint.analyzer.project.Modules;
 import dev.eoslint.analyzer.source.FileKind;
+import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceText;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -27,7 +45,7 @@ import java.util.stream.Stream;
  * Finds the files and scripts that name one of the three settings, and reach no application. The
  * reader of Dockerfiles has its own gaps.
  */
-record UntiedConfiguration(Workspace workspace, KafkaApplication application) {
+final class UntiedConfiguration {
   private static final Set<FileKind> KINDS =
       Set.of(
           FileKind.PROPERTIES,
@@ -37,9 +55,154 @@ record UntiedConfiguration(Workspace workspace, KafkaApplication application) {
           FileKind.DOTENV,
           FileKind.SHELL);
 
-  List<CoverageGap> gapsIn(List<SourceFile> files, List<CoverageGap> known) {
-    Set<String> tied = new HashSet<>();
-    known.forEach(gap -> tied.add(gap.site().file()));
+  private static final Pattern OWN_SETTINGS = Pattern.compile("\\.?eoslint\\.ya?ml");
+
+  /** A framework takes these, even if this application has no client for them. */
+  private static final Pattern FRAMEWORK_KEY = Pattern.compile("(?i)(?:spring|mp|quarkus)[._].*");
+
+  private final Workspace workspace;
+  private final Deployments deployments;
+  private final KafkaApplication application;
+  private final Set<String> tied = new HashSet<>();
+  private final Map<SourceFile, List<Site>> mentions = new LinkedHashMap<>();
+
+  UntiedConfiguration(
+      Workspace workspace,
+      Deployments deployments,
+      KafkaApplication application,
+      List<SourceFile> files) {
+    this.workspace = workspace;
+    this.deployments = deployments;
+    this.application = application;
+    findTied();
+    files.stream().filter(this::isCandidate).forEach(file -> mentions.put(file, mentionsIn(file)));
+    mentions.values().removeIf(List::isEmpty);
+  }
+
+  List<CoverageGap> gapsIn(List<SourceFile> reported) {
+    Stream<CoverageGap> ofFiles =
+        reported.stream()
+            .filter(mentions::containsKey)
+            .flatMap(this::placesOfGaps)
+            .map(
+                site ->
+                    new CoverageGap(
+                        site,
+                        CoverageGap.Kind.UNKNOWN_SETTING,
+                        "The Kafka settings in this file were not checked: no client is seen to get them.",
+                        "If production uses them, name the file, or its part as FILE#KEY, under 'configuration' in the settings."));
+    Stream<CoverageGap> ofOverlays =
+        unrendered()
+            .map(UnattachedSetting::site)
+            .distinct()
+            .map(
+                site ->
+                    new CoverageGap(
+                        site,
+                        CoverageGap.Kind.UNKNOWN_SETTING,
+                        "This part of the overlay was not applied, and may change the Kafka settings.",
+                        "Name the output of 'kustomize build' under 'configuration' in the settings."));
+    return Stream.concat(ofFiles, ofOverlays).toList();
+  }
+
+  List<UnattachedSetting> settings() {
+    List<UnattachedSetting> all = new ArrayList<>(unrendered().toList());
+    mentions.forEach(
+        (file, sites) -> {
+          Set<ApplicationModule> meant = meantBy(file);
+          SourceText text = workspace.configuration().text(file);
+          sites.forEach(
+              site ->
+                  MainSetting.namedIn(text.line(site.startLine()))
+                      .forEach(setting -> all.add(new UnattachedSetting(setting, site, meant))));
+        });
+    return all;
+  }
+
+  /** Returns an error for each named file whose Kafka settings are all without effect. */
+  List<Notice> errors(Set<AnalysisUnit> analyzed) {
+    Set<String> effective =
+        deployments.stated().stream()
+            .filter(file -> tied.contains(file.entry().file()))
+            .flatMap(StatedFile::keys)
+            .collect(Collectors.toSet());
+    return deployments.stated().stream()
+        .filter(
+            file -> file.workloads().isEmpty() && hasMentions(file) && isAnalyzed(file, analyzed))
+        .filter(
+            file ->
+                file.keys()
+                    .filter(LibraryName.GUARANTEE_KEY::matches)
+                    .noneMatch(FRAMEWORK_KEY.asMatchPredicate().or(effective::contains)))
+        .map(
+            file ->
+                StatedFile.refusal(
+                    file.entry(),
+                    "no client gets its Kafka settings; name the part that holds them as FILE#KEY"))
+        .toList();
+  }
+
+  /** Of a file whose part is named, the rest can be for other applications. */
+  private boolean hasMentions(StatedFile stated) {
+    return mentions.keySet().stream().anyMatch(file -> file.path().equals(stated.entry().file()))
+        && (stated.entry().key().isEmpty()
+            || stated.keys().anyMatch(LibraryName.GUARANTEE_KEY::matches));
+  }
+
+  /**
+   * A run on some paths leaves out applications, and a client that is not understood may get any
+   * key.
+   */
+  private boolean isAnalyzed(StatedFile file, Set<AnalysisUnit> analyzed) {
+    return AnalysisUnits.of(workspace.modules()).stream()
+            .filter(unit -> file.entry().covers(unit.main()) && !analyzed.contains(unit))
+            .noneMatch(unit -> workspace.files().of(unit.classPath()).anyMatch(SourceFile::matters))
+        && application.clients().stream()
+            .filter(client -> file.entry().covers(client.module()))
+            .allMatch(client -> client.configs().stream().allMatch(ClientConfig::complete));
+  }
+
+  private Stream<UnattachedSetting> unrendered() {
+    return application.producers().stream()
+        .filter(producer -> !producer.identities().isEmpty())
+        .map(Producer::module)
+        .distinct()
+        .flatMap(
+            module ->
+                environmentsOf(module)
+                    .flatMap(each -> each.unrendered().stream())
+                    .flatMap(
+                        site ->
+                            Stream.of(MainSetting.values())
+                                .map(
+                                    setting ->
+                                        new UnattachedSetting(setting, site, Set.of(module)))));
+  }
+
+  private Stream<Environment> environmentsOf(ApplicationModule module) {
+    return deployments.environments().getOrDefault(module, List.of()).stream();
+  }
+
+  /** Returns the modules whose containers get a file, or else those of the project around it. */
+  private Set<ApplicationModule> meantBy(SourceFile file) {
+    Modules modules = workspace.modules();
+    Set<ApplicationModule> receivers =
+        modules.all().stream()
+            .filter(
+                module ->
+                    environmentsOf(module)
+                        .flatMap(Environment::sources)
+                        .anyMatch(file.path()::equals))
+            .collect(Collectors.toSet());
+    return receivers.isEmpty()
+        ? modules.all().stream()
+            .filter(modules.owning(file.path())::includes)
+            .collect(Collectors.toSet())
+        : receivers;
+  }
+
+  private void findTied() {
+    deployments.gaps().forEach(gap -> tied.add(gap.site().file()));
     Stream.<Client>concat(
             application.clients().stream(),
             application.consuming().assumedSettings().stream().map(AssumedSettings::source))
@@ -57,32 +220,22 @@ record UntiedConfiguration(Workspace workspace, KafkaApplication application) {
         .flatMap(producer -> producer.identities().stream())
         .flatMap(id -> id.value().origins().stream())
         .forEach(site -> tied.add(site.file()));
-    return files.stream()
-        .filter(
-            file ->
-                !FileKind.isDockerfile(file.path())
-                    && file.matters()
-                    && !file.test()
-                    && KINDS.contains(file.kind()))
-        .filter(
-            file ->
-                !tied.contains(file.path())
-                    && !isPackaged(file)
-                    && !Environments.isDevelopment(file.name()))
-        .flatMap(this::mentionsIn)
-        .map(
-            site ->
-                new CoverageGap(
-                    site,
-                    CoverageGap.Kind.UNKNOWN_SETTING,
-                    "The Kafka settings in this file were not checked: no client is seen to get them.",
-                    "If production uses them, name the file, or its part as FILE#KEY, under 'configuration' in the settings."))
-        .toList();
+  }
+
+  private boolean isCandidate(SourceFile file) {
+    return file.matters()
+        && !file.test()
+        && KINDS.contains(file.kind())
+        && !FileKind.isDockerfile(file.path())
+        && !tied.contains(file.path())
+        && !OWN_SETTINGS.matcher(file.name()).matches()
+        && !Environments.isDevelopment(file.name())
+        && (!isPackaged(file) || isOfUndeployedProfile(file));
   }
 
   /** In a tree without pipelines, a file is judged by itself, unless it is embedded in another. */
-  private Stream<Site> mentionsIn(SourceFile file) {
-    Optional<Site> first = firstMention(workspace.configuration().text(file));
+  private Stream<Site> placesOfGaps(SourceFile file) {
+    Optional<Site> first = mentions.getOrDefault(file, List.of()).stream().findFirst();
     List<Site> embedded =
         first.flatMap(any -> workspace.configuration().read(file)).stream()
             .flatMap(ConfigFile::entries)
@@ -99,16 +252,53 @@ record UntiedConfiguration(Workspace workspace, KafkaApplication application) {
 
   private boolean isPackaged(SourceFile file) {
     return (SpringEnvironment.reads(file.path()) || MicroProfileConfig.reads(file.path()))
+        && !deployments.deploymentOnly().contains(file.path())
         && workspace.modules().withSources().contains(workspace.modules().owning(file.path()));
   }
 
-  private static Optional<Site> firstMention(SourceText text) {
+  /**
+   * The repository may lack the deployment of production, so its profile is not dropped in silence.
+   */
+  private boolean isOfUndeployedProfile(SourceFile file) {
+    ApplicationModule owner = workspace.modules().owning(file.path());
+    return file.name().contains("-")
+        && workspace.activeProfiles().isEmpty()
+        && environmentsOf(owner)
+            .allMatch(
+                each ->
+                    each.activation() != ProfileActivation.OPEN
+                        && !Stages.isProduction(each.name()))
+        && application.clients().stream()
+            .filter(client -> client.module().equals(owner))
+            .flatMap(client -> client.configs().stream())
+            .allMatch(config -> config.profile().isEmpty());
+  }
+
+  private List<Site> mentionsIn(SourceFile file) {
+    SourceText text = workspace.configuration().text(file);
     return IntStream.rangeClosed(1, text.lineCount())
         .filter(
             number ->
                 !text.line(number).stripLeading().startsWith("#")
-                    && LibraryName.GUARANTEE_KEY.matches(text.line(number)))
+                    && LibraryName.GUARANTEE_KEY.matches(text.line(number))
+                    && !isSuperseded(text, number)
+                    && !passesValueOn(text, number))
         .mapToObj(number -> new Site(text.path(), number, 1, number, 1))
-        .findFirst();
+        .toList();
+  }
+
+  /** In a list of variables, the value follows on the line after the name. */
+  private boolean isSuperseded(SourceText text, int line) {
+    int ofValue = text.line(line).stripLeading().startsWith("- name:") ? line + 1 : line;
+    return deployments.superseded().stream()
+        .anyMatch(site -> site.startLine() == ofValue && site.file().equals(text.path()));
+  }
+
+  /** The setting then stands in the values file, which is tied or a gap by itself. */
+  private boolean passesValueOn(SourceText text, int line) {
+    int templates = text.path().lastIndexOf("templates/");
+    return templates >= 0
+        && text.line(line).contains(".Values.")
+        && tied.stream().anyMatch(file -> file.startsWith(text.path().substring(0, templates)));
   }
 }

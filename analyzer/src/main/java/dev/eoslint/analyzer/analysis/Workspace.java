@@ -47,4 +47,19 @@ record Workspace(
         jars.classPaths(),
         demand);
   }
+
+  Workspace in(DeploymentEnvironment other) {
+    return new Workspace(
+        modules,
+        files,
+        configuration,
+        other,
+        activeProfiles,
+        versions,
+        libraries,
+        dialects,
+        progress,
+        classPaths,
+        demand);
+  }
 }

@@ -114,7 +114,8 @@ record EarlierRequest(LintRequest request, LintResult current, Path copy, List<S
                         each.file(),
                         each.key(),
                         each.site(),
-                        Optional.of(FileNames.toString(FileNames.resolve(copy, each.file()))))
+                        Optional.of(FileNames.toString(FileNames.resolve(copy, each.file()))),
+                        each.environment())
                     : each);
   }
 

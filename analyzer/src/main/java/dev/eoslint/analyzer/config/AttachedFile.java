@@ -1,19 +1,27 @@
 package dev.eoslint.analyzer.config;
 
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A file that an application gets in production, over those that it is packaged with.
+ * A file that an application gets in one environment, besides those that it is packaged with.
  *
  * @param name what the application finds it under, such as {@code application.yml}
- * @param stage the environment that it is for, such as {@code eu}; empty if it is for all
+ * @param folder where it is mounted, with a final slash; empty if it is not, or if that is not
+ *     known
  * @param content its entries, at the places where the repository has them
  */
-public record AttachedFile(String name, Optional<String> stage, ConfigFile content) {
-  /** Creates a file for all environments. */
-  public AttachedFile(String name, ConfigFile content) {
-    this(name, Optional.empty(), content);
+public record AttachedFile(String name, String folder, Loading loading, ConfigFile content) {
+
+  /** When Spring Boot loads a file, and what it overrides. */
+  public enum Loading {
+    /** If a location or an import names it. */
+    IF_NAMED,
+    /** As an import of the packaged file: a packaged profile overrides what it has without one. */
+    IMPORTED,
+    /** From a folder that Boot searches by itself, over the packaged files. */
+    BY_DEFAULT,
+    /** Over all other files. */
+    ALWAYS
   }
 
   /** Returns the files of the repository that hold its entries. */

@@ -29,7 +29,8 @@ public record ConfigFile(
     this(documents, notices, List.of());
   }
 
-  ConfigFile mapValues(UnaryOperator<String> mapping) {
+  /** Returns this file with each value changed. */
+  public ConfigFile mapValues(UnaryOperator<String> mapping) {
     return new ConfigFile(
         documents.stream()
             .map(each -> each.map(entry -> entry.withValue(mapping.apply(entry.value()))))

@@ -28,12 +28,14 @@ public final class EmbeddedFile {
   /** Returns the lines of a block, after as many empty lines as come before it. */
   public static SourceText blockOf(ConfigEntry entry, SourceText outer) {
     Site key = entry.keySite();
+    // The block of a list item can begin right below its indicator.
+    int leastIndent = key.startColumn() - (key.equals(entry.valueSite()) ? 1 : 0);
     StringBuilder block = new StringBuilder("\n".repeat(key.startLine()));
     for (int number = key.startLine() + 1; number <= outer.lineCount(); number++) {
       String line = outer.line(number);
       String text = line.strip();
       // A template indents its output itself, so its actions can stand in any column.
-      if (!text.isEmpty() && !text.startsWith("{{") && line.indexOf(text) < key.startColumn()) {
+      if (!text.isEmpty() && !text.startsWith("{{") && line.indexOf(text) < leastIndent) {
         break;
       }
       block.append(DOCUMENT_MARKERS.contains(text) ? text : line).append('\n');

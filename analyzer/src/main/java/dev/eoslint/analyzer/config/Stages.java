@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.source.Folders;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -25,7 +26,31 @@ public final class Stages {
     return own.isEmpty() ? Folders.name(path) : own;
   }
 
-  private static List<String> wordsOf(String path) {
+  /**
+   * Returns the alternatives that go with the file {@code user}: those for its stage, and of these
+   * the ones that share the most folders with it.
+   */
+  public static <T> List<T> nearest(List<T> all, Function<T, String> path, String user) {
+    List<String> stages = wordsOf(user).stream().filter(Stages::isStage).toList();
+    List<String> around = Folders.upwardsFrom(user);
+    Comparator<T> nearness =
+        Comparator.comparing(
+            path,
+            Comparator.comparing((String each) -> !Collections.disjoint(wordsOf(each), stages))
+                .thenComparingLong(
+                    each -> Folders.upwardsFrom(each).stream().filter(around::contains).count()));
+    return all.stream().max(nearness).stream()
+        .flatMap(best -> all.stream().filter(each -> nearness.compare(each, best) == 0))
+        .toList();
+  }
+
+  /** Returns whether a word of {@code name} is that of production or of a stage before it. */
+  public static boolean isStage(String name) {
+    return Guess.STAGE_WORD.occursIn(name) || Guess.PRODUCTION_WORD.occursIn(name);
+  }
+
+  /** Returns the parts of a path or a name. */
+  public static List<String> wordsOf(String path) {
     return List.of(path.split("[/._-]+"));
   }
 
@@ -52,7 +77,8 @@ public final class Stages {
                     || name.startsWith("values."))));
   }
 
-  private static boolean isProduction(String name) {
+  /** Returns whether {@code name} is that of production. */
+  public static boolean isProduction(String name) {
     return Guess.PRODUCTION_WORD.occursIn(name)
         && Collections.disjoint(wordsOf(name), List.of("non", "pre"));
   }

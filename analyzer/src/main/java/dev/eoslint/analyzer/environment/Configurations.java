@@ -7,11 +7,13 @@ import dev.eoslint.analyzer.config.ConfigFile;
 import dev.eoslint.analyzer.config.ConfigurationFiles;
 import dev.eoslint.analyzer.config.microprofile.MicroProfileConfig;
 import dev.eoslint.analyzer.config.placeholder.InstanceUniqueNames;
+import dev.eoslint.analyzer.config.spring.ProfileActivation;
 import dev.eoslint.analyzer.config.spring.SpringEnvironment;
 import dev.eoslint.analyzer.engine.jdk.EnvironmentModel;
 import dev.eoslint.analyzer.engine.jdk.ResourceFiles;
 import dev.eoslint.analyzer.engine.state.ConfigMap;
 import dev.eoslint.analyzer.infra.deployment.DeploymentEnvironment;
+import dev.eoslint.analyzer.infra.deployment.Environment;
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.Environments;
 import dev.eoslint.analyzer.model.Site;
@@ -25,6 +27,7 @@ import dev.eoslint.analyzer.source.Folders;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceText;
 import dev.eoslint.analyzer.symbols.JavaProject;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -128,12 +131,14 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
                         && (!SpringEnvironment.reads(file.path()) || countsWhereItLies(file)));
     SpringEnvironment environment =
         SpringEnvironment.of(
-                Stream.concat(files.stream(), envFiles())
-                    .flatMap(file -> reader.read(file).stream())
-                    .toList(),
-                attached(),
-                deployments.variables(unit.main()))
-            .withActiveProfiles(activeProfiles)
+            Stream.concat(files.stream(), envFiles())
+                .flatMap(file -> reader.read(file).stream())
+                .toList(),
+            attached(),
+            deployments.variables(unit.main()));
+    environment =
+        environment
+            .withActiveProfiles(activeProfilesIn(environment))
             .withDefaults(propertySources.get().documents());
     if (library || hasUnreadFactories()) {
       return environment.incomplete();
@@ -141,6 +146,27 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
     return project.mentions("SpringBootApplication", "EnableAutoConfiguration")
         ? environment.asLaunched()
         : environment;
+  }
+
+  /**
+   * Code can activate more profiles than the deployment does, and so does Spring Cloud Kubernetes.
+   */
+  private List<String> activeProfilesIn(SpringEnvironment environment) {
+    ProfileActivation activation = deployments.of(unit.main()).activation();
+    if (!activeProfiles.isEmpty()
+        || activation == ProfileActivation.OPEN
+        || project.mentions(
+            "setAdditionalProfiles(", "addActiveProfile(", "setActiveProfiles(", ".profiles(\"")) {
+      return activeProfiles;
+    }
+    List<String> profiles =
+        new ArrayList<>(activation.profilesIn(environment.properties(Optional.empty())));
+    if (!profiles.isEmpty()
+        && modules.dependenciesOf(unit.main()).artifacts().stream()
+            .anyMatch(each -> each.contains(":spring-cloud-starter-kubernetes"))) {
+      profiles.add("kubernetes");
+    }
+    return profiles;
   }
 
   private List<AttachedFile> attached() {
@@ -222,14 +248,7 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
                     .flatMap(file -> reader.read(file).stream()),
                 attached().stream()
                     .filter(file -> MicroProfileConfig.reads(file.name()))
-                    .map(
-                        file ->
-                            file.content()
-                                .renamed(
-                                    "config/"
-                                        + file.stage()
-                                            .map("application-%s.yml"::formatted)
-                                            .orElse(file.name()))))
+                    .map(file -> file.content().renamed("config/" + file.name())))
             .toList(),
         deployments.variables(unit.main()),
         activeProfiles);
@@ -329,9 +348,23 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
         .flatMap(file -> file.documents().stream());
   }
 
+  /** Returns whether a file sets a variable of this name, but only for other environments. */
+  boolean setsOnlyElsewhere(String file, Pattern name) {
+    return deployments.of(unit.main()).unset().entrySet().stream()
+        .anyMatch(each -> each.getValue().contains(file) && name.matcher(each.getKey()).matches());
+  }
+
+  private boolean isAttachedOnlyElsewhere(SourceFile file) {
+    Environment own = deployments.of(unit.main());
+    return deployments.attachedSources().contains(file.path())
+        && own.activation() != ProfileActivation.OPEN
+        && own.sources().noneMatch(file.path()::equals);
+  }
+
   private Stream<SourceFile> settingFiles() {
     return moduleFiles
         .of(unit.visibleIn(modules))
+        .filter(file -> !isAttachedOnlyElsewhere(file))
         .filter(file -> file.kind() != FileKind.JAVA && file.kind() != FileKind.SQL)
         .filter(file -> file.kind() != FileKind.OTHER_JVM_SOURCE && !file.test())
         .filter(

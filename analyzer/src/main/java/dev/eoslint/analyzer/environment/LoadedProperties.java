@@ -89,10 +89,8 @@ final class LoadedProperties {
             file ->
                 !name.startsWith(ResourceFiles.CLASS_PATH)
                     && file.name().equals(Folders.name(name)))
-        .forEach(file -> contents.put(file.stage().orElse(""), file.content()));
-    if (contents.size() > 1) {
-      contents.remove("");
-    } else if (contents.isEmpty()) {
+        .forEach(file -> contents.put(file.name(), file.content()));
+    if (contents.isEmpty()) {
       names.meantBy(name, fromFile).stream()
           .filter(file -> !name.contains("*") || !Stages.isForDevelopment(file.path()))
           .forEach(

@@ -132,7 +132,8 @@ public final class VariableSearch {
   }
 
   private Stream<String> filesSetting(String name) {
-    return filesWith(Pattern.compile(START + spellings(name) + "(?![\\w.-])"));
+    Pattern whole = Pattern.compile(START + spellings(name) + "(?![\\w.-])");
+    return filesWith(whole).filter(file -> !configurations.setsOnlyElsewhere(file, whole));
   }
 
   /**

@@ -67,6 +67,8 @@ public record VariableDefaults(
     if (LibraryName.BUILD_TOKEN.matches(name)) {
       // Nothing at run time can set what the build has written into the file.
       return new Value.Unknown(variable.origins(), Optional.of(CommonPart.BUILD_ARGUMENT));
+    } else if (LibraryName.HELM_RELEASE_VALUE.matches(name)) {
+      return new Value.Unknown(variable.origins(), Optional.of(CommonPart.RELEASE));
     }
     // A default such as ${HOSTNAME} shows that the author means the id to differ.
     Optional<Value> defined =

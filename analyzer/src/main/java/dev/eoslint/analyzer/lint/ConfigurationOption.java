@@ -16,18 +16,23 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * The production settings that a command line or a build names, each as {@code
- * [FOLDER=]FILE[#KEY]}. Unlike those in a settings file, they may lie outside the root or in an
- * ignored folder.
+ * [NAME:][FOLDER=]FILE[#KEY]}. Unlike those in a settings file, they may lie outside the root or in
+ * an ignored folder.
  *
  * @param start the folder that paths are tried from first. One in a parent POM is meant from
  *     further up
  */
 @Internal
 public record ConfigurationOption(ProjectFolders folders, Path start) {
+  /** A single letter before a colon is a drive. */
+  private static final Pattern ENVIRONMENT = Pattern.compile("[\\w-]{2,}(?=:(?!//))");
+
   /**
    * Returns {@code settings} with these files over those that it names.
    *
@@ -54,7 +59,10 @@ public record ConfigurationOption(ProjectFolders folders, Path start) {
 
   private Configuration read(String entry) {
     String[] keyed = split(entry, entry.lastIndexOf('#'));
-    String[] paths = split(keyed[0], keyed[0].indexOf('='));
+    Matcher environment = ENVIRONMENT.matcher(keyed[0]);
+    String[] named = split(keyed[0], environment.lookingAt() ? environment.end() : -1);
+    String rest = named[named.length - 1];
+    String[] paths = split(rest, rest.indexOf('='));
     String name = paths[paths.length - 1];
     Path file =
         find(name, Disk::isRegularFile)
@@ -71,7 +79,8 @@ public record ConfigurationOption(ProjectFolders folders, Path start) {
         pathOf(file),
         keyed.length == 1 ? "" : keyed[1],
         Site.startOf(pathOf(file)),
-        Optional.of(FileNames.toString(file)));
+        Optional.of(FileNames.toString(file)),
+        named.length == 1 ? "" : named[0]);
   }
 
   /**

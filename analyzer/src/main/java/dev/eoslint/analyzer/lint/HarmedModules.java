@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.lint;
 
 import dev.eoslint.analyzer.analysis.UnitModels;
 import dev.eoslint.analyzer.model.ApplicationModule;
+import dev.eoslint.analyzer.model.DeployedModel;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Site;
@@ -34,14 +35,14 @@ final class HarmedModules {
 
   private final UnitModels models;
   private final KafkaApplication whole;
-  private final BiFunction<String, KafkaApplication, List<Finding>> judge;
+  private final BiFunction<String, List<DeployedModel>, List<Finding>> judge;
   private final Map<Trial, Map<Site, Finding>> trials = new HashMap<>();
 
   /** Takes a {@code judge} that gives the findings of one rule on a model. */
   HarmedModules(
       UnitModels models,
       KafkaApplication whole,
-      BiFunction<String, KafkaApplication, List<Finding>> judge) {
+      BiFunction<String, List<DeployedModel>, List<Finding>> judge) {
     this.models = models;
     this.whole = whole;
     this.judge = judge;
@@ -94,16 +95,16 @@ final class HarmedModules {
   private List<AnalysisUnit> candidatesFor(Site site) {
     ApplicationModule project = models.modules().projectOf(site.file());
     Stream<AnalysisUnit> configured =
-        models.byUnit().entrySet().stream()
+        models.all().stream()
             .filter(any -> !site.isInCode())
             .filter(
                 unit ->
-                    unit.getValue().clients().stream()
+                    models
+                        .clientsOf(unit)
                         .anyMatch(
                             client ->
                                 project.includes(client.module())
-                                    || FlowPlaces.setsUp(site, client)))
-            .map(Map.Entry::getKey);
+                                    || FlowPlaces.setsUp(site, client)));
     return Stream.concat(models.reading(site.file()), configured).distinct().toList();
   }
 
@@ -155,7 +156,13 @@ final class HarmedModules {
         trials.computeIfAbsent(
             new Trial(finding.rule(), units),
             trial ->
-                judge.apply(trial.rule(), models.linked(units).withPeers(whole.peers())).stream()
+                judge
+                    .apply(
+                        trial.rule(),
+                        models.deployed(units).stream()
+                            .map(each -> each.withPeers(whole.peers()))
+                            .toList())
+                    .stream()
                     .collect(Collectors.toMap(Finding::site, Function.identity())));
     return Optional.ofNullable(found.get(finding.site()))
         .filter(same -> same.severity() != Severity.INFO || finding.severity() == Severity.INFO);

@@ -1,7 +1,9 @@
 package dev.eoslint.analyzer.lint;
 
 import dev.eoslint.analyzer.model.DeadBranch;
+import dev.eoslint.analyzer.model.DeployedSetting;
 import dev.eoslint.analyzer.model.Flow;
+import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Suspect;
 import dev.eoslint.analyzer.model.UsedGuess;
@@ -18,13 +20,15 @@ import java.util.stream.Stream;
  * @param suspects in the order of their sites
  * @param deadBranches the code with work that it is taken never to run
  * @param guesses what it has guessed from names, in the order of their sites
+ * @param settings its main settings in each environment
  */
 public record Inspection(
     PipelineVerdict pipeline,
     List<Site> code,
     List<Suspect> suspects,
     List<DeadBranch> deadBranches,
-    List<UsedGuess> guesses) {
+    List<UsedGuess> guesses,
+    @Internal List<DeployedSetting> settings) {
 
   /** Copies the lists. */
   public Inspection {
@@ -32,6 +36,17 @@ public record Inspection(
     suspects = List.copyOf(suspects);
     deadBranches = List.copyOf(deadBranches);
     guesses = List.copyOf(guesses);
+    settings = List.copyOf(settings);
+  }
+
+  /** Creates one without settings. */
+  public Inspection(
+      PipelineVerdict pipeline,
+      List<Site> code,
+      List<Suspect> suspects,
+      List<DeadBranch> deadBranches,
+      List<UsedGuess> guesses) {
+    this(pipeline, code, suspects, deadBranches, guesses, List.of());
   }
 
   /** Creates one without guesses. */
@@ -48,7 +63,11 @@ public record Inspection(
     this(pipeline, code, suspects, List.of());
   }
 
-  static Inspection of(PipelineVerdict verdict, List<Flow> flows, UnaryOperator<String> mask) {
+  static Inspection of(
+      PipelineVerdict verdict,
+      List<Flow> flows,
+      List<DeployedSetting> settings,
+      UnaryOperator<String> mask) {
     return new Inspection(
         verdict,
         flows.stream()
@@ -83,6 +102,7 @@ public record Inspection(
             .flatMap(flow -> flow.review().guesses().stream())
             .distinct()
             .sorted(Comparator.comparing(UsedGuess::site))
-            .toList());
+            .toList(),
+        settings);
   }
 }

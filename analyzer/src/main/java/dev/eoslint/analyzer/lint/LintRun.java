@@ -16,6 +16,7 @@ import dev.eoslint.analyzer.lint.suppression.SuppressionReader;
 import dev.eoslint.analyzer.model.Client;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Demand;
+import dev.eoslint.analyzer.model.DeployedModel;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.KafkaVersions;
@@ -146,11 +147,13 @@ final class LintRun {
     redaction = new Redaction(SecretSearch.of(read.application(), sources));
     Neighborhood neighborhood = neighborhood(project, read.application());
     KafkaApplication amongPeers = read.application().withPeers(neighborhood.peers());
+    List<DeployedModel> deployed =
+        read.deployed().stream().map(each -> each.withPeers(amongPeers.peers())).toList();
     notices.addAll(sources.notices());
     notices.addAll(read.notices());
     notices.addAll(IneffectiveSettings.in(settings, sources));
     List<PromiseComment> comments = PromiseComment.in(sources, read.kotlin());
-    Supplier<Promises> promises = promises(amongPeers, read, sources, comments);
+    Supplier<Promises> promises = promises(deployed, read, sources, comments);
     boolean promised = !comments.isEmpty() || !settings.guarantees().isEmpty();
     ProfileSettings profiles = new ProfileSettings(amongPeers);
     MitigationPolicy mitigationPolicy =
@@ -165,8 +168,10 @@ final class LintRun {
             problem ->
                 promised && mitigationPolicy.flowsOf(problem).anyMatch(promises.get()::covers));
     LibraryProblems libraries = new LibraryProblems(amongPeers.flows(), amongPeers.peers());
-    RuleRunner runner = new RuleRunner(active, mitigationPolicy, libraries, findings, notices::add);
-    List<Finding> judged = runner.judge(rules, amongPeers);
+    RuleRunner runner =
+        new RuleRunner(
+            active, mitigationPolicy, libraries, findings, read.unattached(), notices::add);
+    List<Finding> judged = runner.judge(rules, deployed);
     Demand wider = demands.widened(demand, judged, amongPeers.flows());
     if (!wider.equals(demand)) {
       return result(project, reader, cache, progress, wider);
@@ -320,7 +325,7 @@ final class LintRun {
   }
 
   private Supplier<Promises> promises(
-      KafkaApplication application,
+      List<DeployedModel> deployed,
       ReadApplication read,
       SourceTree sources,
       List<PromiseComment> comments) {
@@ -328,7 +333,7 @@ final class LintRun {
     return new Deferred<>(
         () -> {
           List<CoverageGap> gaps = new CoverageSurvey(sources, file -> true).gaps(read, all);
-          Verdicts verdicts = new Verdicts(application, gaps, redaction::of, this::fromHome);
+          Verdicts verdicts = new Verdicts(deployed, gaps, redaction::of, this::fromHome);
           return new Promises(verdicts, comments, settings.guarantees(), selection.home());
         });
   }

@@ -110,7 +110,8 @@ public record ProjectFolders(Path root, Path service) {
                                 Folders.resolve(folder, each.file()).orElse(each.file()),
                                 each.key(),
                                 each.site(),
-                                each.location()))
+                                each.location(),
+                                each.environment()))
                     .toList()))
         .withOverrides(
             settings.overrides().stream()

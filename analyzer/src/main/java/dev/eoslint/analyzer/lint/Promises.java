@@ -127,7 +127,10 @@ final class Promises {
 
   List<Inspection> inspections(UnaryOperator<String> mask) {
     return verdicts.pipelines().stream()
-        .map(each -> Inspection.of(verdicts.judge(each, List.of()), each.flows(), mask))
+        .map(
+            each ->
+                Inspection.of(
+                    verdicts.judge(each, List.of()), each.flows(), verdicts.settingsOf(each), mask))
         .toList();
   }
 

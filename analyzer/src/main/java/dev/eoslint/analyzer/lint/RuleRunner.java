@@ -1,5 +1,7 @@
 package dev.eoslint.analyzer.lint;
 
+import dev.eoslint.analyzer.analysis.UnattachedSetting;
+import dev.eoslint.analyzer.model.DeployedModel;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.Problem;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -23,6 +26,7 @@ final class RuleRunner {
   private final MitigationPolicy mitigationPolicy;
   private final LibraryProblems libraryProblems;
   private final FindingMaker findings;
+  private final List<UnattachedSetting> unattached;
   private final Consumer<Notice> failures;
   private final Map<String, List<Problem>> problems = new HashMap<>();
   private final List<Finding> byDefault = new ArrayList<>();
@@ -32,11 +36,13 @@ final class RuleRunner {
       MitigationPolicy mitigationPolicy,
       LibraryProblems libraryProblems,
       FindingMaker findings,
+      List<UnattachedSetting> unattached,
       Consumer<Notice> failures) {
     this.active = active;
     this.mitigationPolicy = mitigationPolicy;
     this.libraryProblems = libraryProblems;
     this.findings = findings;
+    this.unattached = unattached;
     this.failures = failures;
   }
 
@@ -50,33 +56,47 @@ final class RuleRunner {
     return byDefault;
   }
 
-  List<Finding> judge(Map<String, Rule> rules, KafkaApplication application) {
-    List<Finding> judged = new ArrayList<>();
-    Counterexamples counterexamples = new Counterexamples(application);
-    EvidenceIndex evidence = new EvidenceIndex(application);
+  List<Finding> judge(Map<String, Rule> rules, List<DeployedModel> models) {
+    List<Function<Rule, List<Problem>>> judges =
+        models.stream().map(DeployedModel::application).map(RuleRunner::judgeOf).toList();
+    EnvironmentProblems said = new EnvironmentProblems(models, unattached);
     for (RuleDescription description : active) {
       Rule rule = rules.get(description.name());
       if (rule != null) {
-        judged.addAll(
-            judge(
-                description,
-                () ->
-                    evidence.addedTo(
-                        counterexamples.addedTo(
-                            ProofGate.admit(rule.judge(application), rule), rule),
-                        rule)));
+        try {
+          said.add(description, judges.stream().map(judge -> judge.apply(rule)).toList());
+        } catch (RuntimeException | StackOverflowError fault) {
+          report(description, fault);
+        }
       }
     }
+    List<Finding> judged = new ArrayList<>();
+    active.stream()
+        .filter(said::has)
+        .forEach(description -> judged.addAll(judge(description, () -> said.of(description))));
     return judged;
   }
 
-  /** Returns the findings of one rule on another model, and leaves this runner as it is. */
-  List<Finding> judgeAgain(String name, Map<String, Rule> rules, KafkaApplication application) {
+  private static Function<Rule, List<Problem>> judgeOf(KafkaApplication application) {
+    Counterexamples counterexamples = new Counterexamples(application);
+    EvidenceIndex evidence = new EvidenceIndex(application);
+    return rule ->
+        evidence.addedTo(
+            counterexamples.addedTo(ProofGate.admit(rule.judge(application), rule), rule), rule);
+  }
+
+  /** Returns the findings of one rule on other models, and leaves this runner as it is. */
+  List<Finding> judgeAgain(String name, Map<String, Rule> rules, List<DeployedModel> models) {
     List<Notice> faults = new ArrayList<>();
     List<Finding> found =
         new RuleRunner(
-                named(name).toList(), mitigationPolicy, libraryProblems, findings, faults::add)
-            .judge(rules, application);
+                named(name).toList(),
+                mitigationPolicy,
+                libraryProblems,
+                findings,
+                unattached,
+                faults::add)
+            .judge(rules, models);
     // A rule that fails here has cleared nobody: its findings on the whole project stand.
     return faults.isEmpty()
         ? found
@@ -116,13 +136,17 @@ final class RuleRunner {
       problems.put(description.name(), found);
       return findings.findings(description, found);
     } catch (RuntimeException | StackOverflowError fault) {
-      failures.accept(
-          Notice.ofFault(
-              LintRun.NO_FILE,
-              "The rule '%s' failed and reported nothing".formatted(description.name()),
-              fault));
+      report(description, fault);
       return List.of();
     }
+  }
+
+  private void report(RuleDescription description, Throwable fault) {
+    failures.accept(
+        Notice.ofFault(
+            LintRun.NO_FILE,
+            "The rule '%s' failed and reported nothing".formatted(description.name()),
+            fault));
   }
 
   private List<Problem> weighed(List<Problem> said, MitigationPolicy scale, RuleDescription rule) {

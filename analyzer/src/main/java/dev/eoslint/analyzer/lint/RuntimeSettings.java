@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads the settings that state what the sources cannot show. */
@@ -23,6 +24,9 @@ final class RuntimeSettings {
 
   /** No URL, and no character that Windows forbids in a path. */
   private static final Pattern PATH = Pattern.compile("(?:[A-Za-z]:(?!//))?[^\\p{Cntrl}<>|\":]+");
+
+  /** What precedes a file in a list item such as {@code - prod: [ops/prod.yml]}. */
+  private static final Pattern ENVIRONMENT = Pattern.compile("\\[\\d+]\\.([\\w-]+)(?=\\[)");
 
   private static final Pattern COUNT = Pattern.compile("[1-9]\\d{0,8}");
 
@@ -64,15 +68,18 @@ final class RuntimeSettings {
           "A folder under 'configuration' must be a relative path inside the root.");
       return;
     }
+    Matcher named = ENVIRONMENT.matcher(rest).region(item, rest.length());
+    String environment = named.lookingAt() ? named.group(1) : "";
     name(
-            rest.substring(item),
+            rest.substring(environment.isEmpty() ? item : named.end()),
             entry,
             PATH,
-            "'configuration' takes a list of files, or one per folder, as in 'orders: [deploy/orders.yml]'.")
+            "'configuration' takes a list of files, or one per folder, as in 'orders: [deploy/orders.yml]'. An item can be an environment, as in '- prod: [ops/prod.yml]'.")
         .ifPresent(
             file ->
                 configuration.add(
-                    RuntimeFacts.Configuration.of(folder.get(), file, entry.valueSite())));
+                    RuntimeFacts.Configuration.of(
+                        folder.get(), environment, file, entry.valueSite())));
   }
 
   void readProfile(String rest, ConfigEntry entry) {

@@ -45,8 +45,11 @@ public final class SettingsSchema {
   private static Map<String, ?> formOf(SettingKey key) {
     return switch (key) {
       case ACTIVE_PROFILES -> list(matching(RuntimeSettings.PROFILE.pattern()));
-      case CONFIGURATION ->
-          either(list(STRING), Map.of("type", "object", "additionalProperties", list(STRING)));
+      case CONFIGURATION -> {
+        Map<String, ?> files =
+            list(either(STRING, Map.of("type", "object", "additionalProperties", list(STRING))));
+        yield either(files, Map.of("type", "object", "additionalProperties", files));
+      }
       case DOCS_URL -> matching("https?://.+");
       case EFFECTS -> list(effect());
       case EXCLUDE, PEERS -> list(STRING);

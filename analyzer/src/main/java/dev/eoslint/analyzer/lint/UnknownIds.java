@@ -39,19 +39,8 @@ final class UnknownIds {
     boolean judgedPerProfile = value instanceof Value.OneOf && producer.identities().size() > 1;
     return value.text().isEmpty()
         && !identity.keepsDefaults()
-        && !differs(value)
+        && !Provenance.differs(value)
         && !judgedPerProfile;
-  }
-
-  private static boolean differs(Value value) {
-    if (value instanceof Value.Composite composite) {
-      return composite.parts().stream().anyMatch(UnknownIds::differs);
-    } else if (value instanceof Value.OneOf oneOf) {
-      return oneOf.alternatives().stream().anyMatch(UnknownIds::differs);
-    } else if (value instanceof Value.External external) {
-      return external.defaultValue().filter(UnknownIds::differs).isPresent();
-    }
-    return value instanceof Value.PerInstance || value instanceof Value.Random;
   }
 
   static CoverageGap gap(TransactionalIdentity identity) {

@@ -14,6 +14,8 @@ public enum CommonPart {
   TOPIC_NAME("topic"),
   /** An {@code ARG} of a Dockerfile, which the build fills in for all containers of the image. */
   BUILD_ARGUMENT("build argument"),
+  /** What Helm renders once for all pods, such as the name of the release. */
+  RELEASE("value of the release"),
   /** What code computes from constants and other common parts. */
   COMPUTED("computed value");
 

@@ -11,6 +11,8 @@ import java.util.Optional;
  * @param instances how many instances run at least at some time
  * @param names what becomes of the name of an instance when another one takes its place
  * @param module the module that it runs; empty when the file could mean several
+ * @param exact whether it shows that production never runs more instances, not even during an
+ *     update
  */
 public record Deployment(
     String name,
@@ -18,7 +20,19 @@ public record Deployment(
     Site site,
     int instances,
     Names names,
-    Optional<ApplicationModule> module) {
+    Optional<ApplicationModule> module,
+    @Internal boolean exact) {
+
+  /** Creates one whose number includes the instances of an update. */
+  public Deployment(
+      String name,
+      String kind,
+      Site site,
+      int instances,
+      Names names,
+      Optional<ApplicationModule> module) {
+    this(name, kind, site, instances, names, module, true);
+  }
 
   /**
    * What becomes of the names of instances.

@@ -48,6 +48,34 @@ public final class Provenance {
                         && namesGroup(variable, module, application));
   }
 
+  /** How an id compares between the instances of an application. */
+  public enum Sharing {
+    SAME,
+    DIFFERENT,
+    UNKNOWN
+  }
+
+  /** Returns how {@code identity} compares between the replicas of {@code module}. */
+  public static Sharing sharingOf(
+      TransactionalIdentity identity, ApplicationModule module, KafkaApplication application) {
+    if (isSameInEveryInstance(identity, module, application)) {
+      return Sharing.SAME;
+    }
+    return differs(identity.value()) ? Sharing.DIFFERENT : Sharing.UNKNOWN;
+  }
+
+  /** Returns whether a part of {@code value}, or of a default in it, is unique to an instance. */
+  public static boolean differs(Value value) {
+    if (value instanceof Value.Composite composite) {
+      return composite.parts().stream().anyMatch(Provenance::differs);
+    } else if (value instanceof Value.OneOf oneOf) {
+      return oneOf.alternatives().stream().anyMatch(Provenance::differs);
+    } else if (value instanceof Value.External external) {
+      return external.defaultValue().filter(Provenance::differs).isPresent();
+    }
+    return value instanceof Value.PerInstance || value instanceof Value.Random;
+  }
+
   static boolean hasCommonPart(Value value) {
     return leavesOf(value).anyMatch(Provenance::isCommon);
   }

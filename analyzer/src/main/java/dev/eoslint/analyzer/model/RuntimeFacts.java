@@ -83,7 +83,8 @@ public record RuntimeFacts(
                         each.file(),
                         each.key(),
                         mapping.apply(each.site()),
-                        each.location()))
+                        each.location(),
+                        each.environment()))
             .toList());
   }
 
@@ -117,19 +118,26 @@ public record RuntimeFacts(
    * @param key the part of it that they get; empty for all of it
    * @param site where the settings say so, or else the start of the file
    * @param location its absolute path if the invocation names it. It may then lie outside the root
+   * @param environment the one that it is for; empty for all
    */
   @Internal
   public record Configuration(
-      String folder, String file, String key, Site site, Optional<String> location) {
+      String folder,
+      String file,
+      String key,
+      Site site,
+      Optional<String> location,
+      String environment) {
     /** Returns the entry that is written as {@code FILE} or {@code FILE#KEY}. */
-    public static Configuration of(String folder, String written, Site site) {
+    public static Configuration of(String folder, String environment, String written, Site site) {
       String[] parts = written.split("#", 2);
       return new Configuration(
           folder,
           parts[0].replace('\\', '/'),
           parts.length == 2 ? parts[1] : "",
           site,
-          Optional.empty());
+          Optional.empty(),
+          environment);
     }
 
     /** Returns whether the module lies in or below the folder. */

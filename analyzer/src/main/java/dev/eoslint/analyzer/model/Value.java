@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.model;
 
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -378,7 +379,12 @@ public sealed interface Value {
     if (this instanceof Known known) {
       return known.literal;
     } else if (this instanceof External external) {
-      return "${" + external.name + "}";
+      // Stored maps name a value of the build without its at signs.
+      return "${"
+          + (LibraryName.BUILD_TOKEN.matches(external.name)
+              ? external.name.replace("@", "")
+              : external.name)
+          + "}";
     } else if (this instanceof PerInstance perInstance) {
       return "<" + perInstance.evidence + ">";
     } else if (this instanceof Random random) {

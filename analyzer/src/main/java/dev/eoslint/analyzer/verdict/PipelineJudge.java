@@ -40,7 +40,7 @@ final class PipelineJudge {
           Grounds.GapKind.UNKNOWN_SETTING);
 
   private final NamedPipeline pipeline;
-  private final Surroundings surroundings;
+  private final List<DeployedFlow> flows;
   private final UnaryOperator<String> mask;
   private final Map<Topic, List<Part>> outputs =
       new TreeMap<>(Comparator.comparing(Topic::name).thenComparing(Topic::resolved));
@@ -49,14 +49,15 @@ final class PipelineJudge {
 
   private record Part(Site site, String mechanism, Grounds grounds) {}
 
-  PipelineJudge(NamedPipeline pipeline, Surroundings surroundings, UnaryOperator<String> mask) {
+  PipelineJudge(NamedPipeline pipeline, List<DeployedFlow> flows, UnaryOperator<String> mask) {
     this.pipeline = pipeline;
-    this.surroundings = surroundings;
+    this.flows = flows;
     this.mask = mask;
   }
 
   PipelineVerdict judge(List<Promise> promises, UnaryOperator<String> folder) {
-    Grounds rest = Grounds.all(pipeline.flows().stream().map(this::collect));
+    Grounds rest =
+        Grounds.all(flows.stream().map(each -> collect(each.flow(), each.surroundings())));
     List<OutputVerdict> sent =
         outputs.entrySet().stream().map(entry -> output(entry.getKey(), entry.getValue())).toList();
     List<EffectVerdict> changed =
@@ -74,7 +75,11 @@ final class PipelineJudge {
         flow.origin().framework(),
         folder.apply(flow.module().root()),
         flow.entry(),
-        Topics.of(flow.inputs()).stream().map(this::masked).toList(),
+        pipeline.flows().stream()
+            .flatMap(each -> Topics.of(each.inputs()).stream())
+            .distinct()
+            .map(this::masked)
+            .toList(),
         sent,
         changed,
         whole,
@@ -85,7 +90,7 @@ final class PipelineJudge {
         pipeline.flows().stream().anyMatch(Flow::isTransactional));
   }
 
-  private Grounds collect(Flow flow) {
+  private Grounds collect(Flow flow, Surroundings surroundings) {
     FlowJudge judge = new FlowJudge(flow, surroundings);
     for (Flow.Output output : flow.outputs()) {
       Part part =

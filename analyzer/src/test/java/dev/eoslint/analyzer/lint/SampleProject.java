@@ -126,6 +126,7 @@ public final class SampleProject {
           file -> false,
           Set.of(),
           Set.of(),
+          List.of(),
           List.of());
     }
 

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
     since = "0.1.0",
     severity = Severity.WARNING,
     infoIf =
-        "a deployment file for production runs exactly one instance, or the id is a framework's default, the prefix in a shared Flink sink, or unique only by a placeholder that nothing is seen to replace",
+        "a deployment file for production runs one instance and stops it before an update, or the id is a framework's default, the prefix in a shared Flink sink, or unique only by a placeholder that nothing is seen to replace",
     confidence = Confidence.MEDIUM,
     fixable = true,
     tags = {"producer", "transactions", "identity"})
@@ -77,11 +77,11 @@ public final class HardcodedTransactionalId implements Rule {
   }
 
   /**
-   * A deployment that runs one instance shows that nothing is wrong yet. A framework's default id
-   * needs replicas to be worth more than a note.
+   * One instance that never overlaps with its successor shows that nothing is wrong yet. A
+   * framework's default id needs replicas to be worth more than a note.
    */
   private static Severity severity(Identities.Identified identified, Identities identities) {
-    return identities.isDeployedInProduction(identified.module()) || identified.isByDefault()
+    return identities.isCountedExactly(identified.module()) || identified.isByDefault()
         ? Severity.INFO
         : Severity.WARNING;
   }

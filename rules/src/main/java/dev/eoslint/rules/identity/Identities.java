@@ -306,20 +306,9 @@ final class Identities {
     return !deploymentsOf(module).isEmpty();
   }
 
-  /**
-   * Returns whether a file shows how many instances of the module production runs. A Compose file
-   * that scales no service may well serve one developer.
-   */
-  boolean isDeployedInProduction(ApplicationModule module) {
-    return deploymentsOf(module).stream()
-        .map(Deployment::site)
-        .anyMatch(site -> !Environments.isLocalFile(site) || scalesAService(site.file()));
-  }
-
-  private boolean scalesAService(String file) {
-    return deployments.values().stream()
-        .flatMap(List::stream)
-        .anyMatch(each -> each.instances() > 1 && each.site().file().equals(file));
+  /** Returns whether a file shows that production has no instances beyond those that it counts. */
+  boolean isCountedExactly(ApplicationModule module) {
+    return deploymentsOf(module).stream().anyMatch(Deployment::exact);
   }
 
   private List<Deployment> deploymentsOf(ApplicationModule module) {

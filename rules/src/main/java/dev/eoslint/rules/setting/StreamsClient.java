@@ -15,7 +15,8 @@ import java.util.stream.Stream;
  */
 public final class StreamsClient {
 
-  private static final String COMMON_OF_SPRING = "spring.kafka.properties.";
+  private static final List<String> SHARED_IN_SPRING =
+      List.of("spring.kafka.properties.", "spring.kafka.consumer.", "spring.kafka.producer.");
 
   private final StreamsClientKind kind;
   private final ProcessingGuarantee guarantee;
@@ -46,7 +47,7 @@ public final class StreamsClient {
 
   /** Returns whether plain clients read a setting too, so that it need not be meant for Streams. */
   public static boolean isShared(Setting setting) {
-    return setting.spelling().startsWith(COMMON_OF_SPRING);
+    return SHARED_IN_SPRING.stream().anyMatch(setting.spelling()::startsWith);
   }
 
   /** Returns the client as rules on settings see it. */

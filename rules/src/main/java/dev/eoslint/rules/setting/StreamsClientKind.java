@@ -82,7 +82,11 @@ enum StreamsClientKind {
     return new ClientConfig(
         role,
         settings,
-        List.of(),
+        config
+            .ignoredSetting(Keys.ISOLATION_LEVEL)
+            .filter(any -> role == ClientRole.CONSUMER)
+            .stream()
+            .toList(),
         List.of(),
         config.complete(),
         config.profile(),

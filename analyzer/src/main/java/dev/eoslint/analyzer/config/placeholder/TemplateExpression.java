@@ -28,7 +28,7 @@ record TemplateExpression(PlaceholderEvaluator values) {
   private static final Pattern REQUIRED =
       Pattern.compile("required\\s+(?:" + LITERAL + ")\\s*(.*)");
   private static final Pattern CONTROL =
-      Pattern.compile("(?:if|else|end|range|with|define|block|template)\\b.*", Pattern.DOTALL);
+      Pattern.compile("(?:if|else|end|range|with|define|block)\\b.*", Pattern.DOTALL);
 
   /** Functions that change at most the quotes around a value. */
   private static final Set<String> KEEPING =

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.config.ConfigDocument;
 import dev.eoslint.analyzer.config.ConfigFile;
 import dev.eoslint.analyzer.source.Folders;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Follows {@code spring.config.import} to files that are at hand.
@@ -20,6 +22,12 @@ import java.util.stream.Collectors;
  * overrides the imported file.
  */
 final class ConfigImports {
+
+  static final String OPTIONAL = "optional:";
+  static final String CLASS_PATH = "classpath:";
+
+  /** The folder that stands for the root of a container's file system. */
+  static final String CONTAINER = "<container>";
 
   private static final String IMPORT = "spring.config.import";
   private static final String RESOURCES = "resources/";
@@ -56,15 +64,12 @@ final class ConfigImports {
 
   private boolean allAtHand(ConfigDocument document, Set<String> visited) {
     for (String location : Layer.texts(document, IMPORT)) {
-      Optional<String> path = path(location, document.path());
-      if (path.isEmpty() && LOCAL_VARIABLES.matcher(location).matches()) {
-        continue;
-      } else if (path.isEmpty()) {
-        return false;
-      }
+      List<Layer> found = layersAt(location, document.path());
       boolean closed =
-          !visited.add(path.get())
-              || documents(path.get()).stream().allMatch(each -> allAtHand(each, visited));
+          found.isEmpty()
+              ? LOCAL_VARIABLES.matcher(location).matches()
+              : !visited.add(found.get(0).document().path())
+                  || found.stream().allMatch(each -> allAtHand(each.document(), visited));
       if (!closed) {
         return false;
       }
@@ -75,60 +80,84 @@ final class ConfigImports {
   private List<Layer> withImported(Layer layer, ActiveProfiles active, Set<String> visited) {
     List<Layer> layers = new ArrayList<>(List.of(layer));
     for (String location : Layer.texts(layer.document(), IMPORT)) {
-      path(location, layer.document().path())
-          .filter(visited::add)
-          .map(path -> layersOf(path, active))
-          .orElseGet(List::of)
-          .stream()
-          .map(imported -> imported.importedBy(layer))
-          .filter(imported -> imported.holds(active))
-          .forEachOrdered(imported -> layers.addAll(withImported(imported, active, visited)));
+      List<Layer> found = layersAt(location, layer.document().path());
+      if (!found.isEmpty() && visited.add(found.get(0).document().path())) {
+        found.stream()
+            .sorted(Comparator.comparingInt(imported -> active.rank(imported.fileProfile())))
+            .map(imported -> imported.importedBy(layer))
+            .filter(imported -> imported.holds(active))
+            .forEachOrdered(imported -> layers.addAll(withImported(imported, active, visited)));
+      }
     }
     return layers;
   }
 
-  /** Returns the documents of a file, and then those of its variants for the active profiles. */
-  private List<Layer> layersOf(String path, ActiveProfiles active) {
+  /**
+   * Returns the documents of the file or folder at a location, with their variants for all
+   * profiles.
+   *
+   * @param importer the file that names it; empty for a variable
+   */
+  List<Layer> layersAt(String location, String importer) {
+    String place = location.replaceFirst("^" + OPTIONAL, "").replaceFirst("\\[\\.\\w+]$", "");
+    return (place.endsWith("/")
+            ? Stream.of("yaml", "yml", "properties").map(ending -> place + "application." + ending)
+            : Stream.of(place))
+        .flatMap(
+            file ->
+                pathsFor(file, importer)
+                    .map(this::withVariants)
+                    .filter(found -> !found.isEmpty())
+                    .findFirst()
+                    .stream())
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  private List<Layer> withVariants(String path) {
     List<Layer> layers = new ArrayList<>();
-    documents(path).forEach(document -> layers.add(Layer.of(document, Optional.empty())));
+    documentsByPath
+        .getOrDefault(path, List.of())
+        .forEach(document -> layers.add(Layer.of(document, Optional.empty())));
     int dot = path.lastIndexOf('.');
-    for (String profile : active.names()) {
-      documents(path.substring(0, dot) + "-" + profile + path.substring(dot))
-          .forEach(document -> layers.add(Layer.of(document, Optional.of(profile))));
-    }
+    documentsByPath.forEach(
+        (other, documents) -> {
+          if (dot > path.lastIndexOf('/')
+              && other.startsWith(path.substring(0, dot) + "-")
+              && other.endsWith(path.substring(dot))) {
+            String profile = other.substring(dot + 1, other.lastIndexOf('.'));
+            documents.forEach(document -> layers.add(Layer.of(document, Optional.of(profile))));
+          }
+        });
     return layers;
   }
 
-  private List<ConfigDocument> documents(String path) {
-    return documentsByPath.getOrDefault(path, List.of());
+  /** Returns where a file can be, the likeliest place first. */
+  private Stream<String> pathsFor(String place, String importer) {
+    if (place.startsWith(CLASS_PATH)) {
+      String name = place.substring(CLASS_PATH.length()).replaceFirst("^/+", "");
+      return foldersAtHand()
+          .map(folder -> folder + "/")
+          .filter(folder -> ("/" + folder).endsWith("/" + RESOURCES) || folder.endsWith(IN_JAR))
+          .map(folder -> folder + name);
+    }
+    String name = place.replaceFirst("^file:", "");
+    if (name.startsWith("/")) {
+      return Stream.of(CONTAINER + name.replaceFirst("^/+", "/"));
+    }
+    // A file: location is relative to the working directory, which is some folder above.
+    Stream<String> folders =
+        name.equals(place) && !importer.isEmpty()
+            ? Stream.of(Folders.parent(importer))
+            : Stream.concat(
+                foldersAtHand().filter(folder -> folder.startsWith(CONTAINER)),
+                Folders.upwardsFrom(Folders.parent(importer)).stream());
+    return folders.flatMap(folder -> Folders.resolve(folder, name).stream());
   }
 
-  /** Returns the path of an imported file that is at hand. */
-  private Optional<String> path(String location, String importer) {
-    String place =
-        location.startsWith("optional:") ? location.substring("optional:".length()) : location;
-    if (place.startsWith("classpath:")) {
-      String name = place.substring("classpath:".length()).replaceFirst("^/+", "");
-      return documentsByPath.keySet().stream()
-          .filter(
-              path ->
-                  path.equals(RESOURCES + name)
-                      || path.endsWith("/" + RESOURCES + name)
-                      || path.endsWith(IN_JAR + name))
-          .findFirst();
-    }
-    boolean file = place.startsWith("file:");
-    if (place.indexOf(':') >= 0 && !file) {
-      return Optional.empty();
-    }
-    String name =
-        (file ? place.substring("file:".length()) : place).replaceFirst("\\[\\.\\w+]$", "");
-    // A file: location is relative to the working directory, which is some folder above.
-    List<String> folders = Folders.upwardsFrom(Folders.parent(importer));
-    return folders.stream()
-        .limit(file ? folders.size() : 1)
-        .flatMap(folder -> Folders.resolve(folder, name).stream())
-        .filter(documentsByPath::containsKey)
-        .findFirst();
+  private Stream<String> foldersAtHand() {
+    return documentsByPath.keySet().stream()
+        .flatMap(path -> Folders.upwardsFrom(Folders.parent(path)).stream())
+        .distinct();
   }
 }

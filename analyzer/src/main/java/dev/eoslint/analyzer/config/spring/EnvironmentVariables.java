@@ -108,7 +108,7 @@ final class EnvironmentVariables {
     byName.forEach(
         (name, value) ->
             SpringNames.mapKeyOfEnvironmentVariable(canonicalPrefix, name)
-                .flatMap(key -> property(key, value))
+                .flatMap(key -> property(key, ofProperty(name).orElse(value)))
                 .ifPresent(below::add));
     return below;
   }

@@ -5,13 +5,11 @@ import dev.eoslint.analyzer.config.ConfigDocument;
 import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.ConfigFile;
 import dev.eoslint.analyzer.knowledge.DataTable;
-import dev.eoslint.analyzer.model.Environments;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.source.Deferred;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -37,7 +35,10 @@ import java.util.stream.Stream;
  */
 public final class SpringEnvironment {
 
-  private static final String LIST_SEPARATOR = ",";
+  /** The variable by which Boot detects that it runs in a pod. */
+  public static final String KUBERNETES_VARIABLE = "KUBERNETES_SERVICE_HOST";
+
+  private static final String INCLUDE = "spring.profiles.include";
 
   /** Properties that make an application fetch more properties from elsewhere. */
   private static final List<String> REMOTE_SOURCES =
@@ -98,43 +99,15 @@ public final class SpringEnvironment {
   /** Returns the same with the files that a deployment attaches, later ones winning. */
   public static SpringEnvironment of(
       List<ConfigFile> files, List<AttachedFile> attached, Map<String, Value> variables) {
-    List<RankedLayer> layers = new ArrayList<>();
-    boolean complete = true;
-    for (ConfigFile file : files) {
-      complete &= file.complete() || !isSpringFile(file);
-      for (ConfigDocument document : file.documents()) {
-        SpringFile.of(document.path())
-            .ifPresent(
-                named ->
-                    layers.add(new RankedLayer(named, Layer.of(document, named.profile()), 0)));
-      }
-    }
-    for (AttachedFile file : attached) {
-      SpringFile named = SpringFile.of(file.name()).orElse(null);
-      if (named != null) {
-        complete &= file.content().complete();
-        file.content()
-            .documents()
-            .forEach(
-                document ->
-                    layers.add(
-                        new RankedLayer(
-                            named,
-                            Layer.of(
-                                document,
-                                named
-                                    .profile()
-                                    .filter(Environments::isDevelopment)
-                                    .or(file::stage)
-                                    .or(named::profile)),
-                            layers.size() + 1)));
-      }
-    }
-    ConfigImports imports = ConfigImports.of(files);
-    complete &= layers.stream().allMatch(layer -> isClosed(layer.layer().document(), imports));
     EnvironmentVariables environment = new EnvironmentVariables(variables);
+    ConfigLocations locations = new ConfigLocations(files, attached, environment);
+    ConfigImports imports = locations.imports();
+    boolean complete =
+        locations.complete()
+            && locations.layers().stream()
+                .allMatch(layer -> isClosed(layer.layer().document(), imports));
     return new SpringEnvironment(
-        List.copyOf(layers),
+        locations.layers(),
         List.of(),
         imports,
         complete && environment.complete(),
@@ -154,15 +127,7 @@ public final class SpringEnvironment {
 
   private List<String> findProfiles() {
     if (!fixedProfiles.isEmpty()) {
-      // The same profiles can be active in several regions.
-      List<String> stages =
-          layers.stream()
-              .filter(each -> !each.layer().fileProfile().equals(each.file().profile()))
-              .flatMap(each -> each.layer().fileProfile().stream())
-              .distinct()
-              .sorted()
-              .toList();
-      return Collections.disjoint(stages, fixedProfiles) ? stages : List.of();
+      return List.of();
     }
     Set<String> names = new TreeSet<>();
     layers.forEach(layer -> names.addAll(layer.layer().profileNames()));
@@ -201,10 +166,10 @@ public final class SpringEnvironment {
         .filter(layer -> layer.layer().holds(active))
         .sorted(RankedLayer.order(active))
         .forEach(layer -> ordered.addAll(imports.withImported(layer.layer(), active)));
-    return SpringProperties.merge(profile, ordered, variables);
+    return SpringProperties.merge(profile, active, ordered, variables);
   }
 
-  /** Returns whether a profile expression holds, if the user has stated the active profiles. */
+  /** Returns whether a profile expression holds, if the active profiles are known. */
   public Optional<Boolean> activates(String expression) {
     return fixedProfiles.isEmpty()
         ? Optional.empty()
@@ -213,10 +178,15 @@ public final class SpringEnvironment {
 
   /** Returns the profiles that environment variables or the command line activate. */
   public List<String> deployedProfiles() {
-    return variables.ofProperty("spring.profiles.active").flatMap(Value::text).stream()
-        .flatMap(list -> Stream.of(list.split(LIST_SEPARATOR)))
-        .map(String::strip)
-        .toList();
+    return listedBy(ProfileActivation.PROPERTY);
+  }
+
+  private List<String> listedBy(String variable) {
+    return variables
+        .ofProperty(variable)
+        .flatMap(Value::text)
+        .map(SpringNames::itemsOf)
+        .orElse(List.of());
   }
 
   /** Returns the view without a profile, then the view of each of {@link #profiles()}. */
@@ -253,8 +223,8 @@ public final class SpringEnvironment {
   }
 
   /**
-   * Returns this environment with an unnamed view, and one for each stage, in which {@code
-   * profiles} are active. With an empty list, each profile keeps its own view.
+   * Returns this environment with one unnamed view, in which {@code profiles} are active. With an
+   * empty list, each profile keeps its own view.
    */
   public SpringEnvironment withActiveProfiles(List<String> profiles) {
     return new SpringEnvironment(
@@ -290,13 +260,6 @@ public final class SpringEnvironment {
     return launched;
   }
 
-  private static boolean isSpringFile(ConfigFile file) {
-    return Stream.concat(
-            file.documents().stream().map(ConfigDocument::path),
-            file.notices().stream().map(notice -> notice.site().file()))
-        .anyMatch(SpringEnvironment::reads);
-  }
-
   private static boolean isClosed(ConfigDocument document, ConfigImports imports) {
     return imports.allAtHand(document)
         && REMOTE_SOURCES.stream().noneMatch(source -> isUsed(source, document));
@@ -316,8 +279,10 @@ public final class SpringEnvironment {
   }
 
   private ActiveProfiles active(Optional<String> profile) {
-    List<String> requested = new ArrayList<>(fixedProfiles);
-    Optional<String> cloudPlatform = Optional.empty();
+    List<String> requested = new ArrayList<>(listedBy(INCLUDE));
+    requested.addAll(fixedProfiles);
+    Optional<String> detected = variables.ofProperty(KUBERNETES_VARIABLE).map(any -> "kubernetes");
+    Optional<String> cloudPlatform = detected;
     Optional<Layer> named =
         layers.stream()
             .map(RankedLayer::layer)
@@ -325,12 +290,9 @@ public final class SpringEnvironment {
             .findFirst();
     if (named.isPresent()) {
       requested.addAll(named.get().profileNames());
-      cloudPlatform = named.get().cloudPlatform();
+      cloudPlatform = named.get().cloudPlatform().or(() -> detected);
     } else if (profile.isPresent()) {
-      Stream.of(profile.get().split(LIST_SEPARATOR))
-          .map(String::strip)
-          .filter(name -> !name.isEmpty())
-          .forEach(requested::add);
+      requested.addAll(SpringNames.itemsOf(profile.get()));
     }
     return ActiveProfiles.of(withIncluded(requested, cloudPlatform), cloudPlatform);
   }
@@ -346,7 +308,7 @@ public final class SpringEnvironment {
       layers.stream()
           .map(RankedLayer::layer)
           .filter(layer -> layer.holds(active))
-          .forEach(layer -> names.addAll(Layer.texts(layer.document(), "spring.profiles.include")));
+          .forEach(layer -> names.addAll(Layer.texts(layer.document(), INCLUDE)));
       names.addAll(expanded);
       expanded = expanded(List.copyOf(names));
     } while (expanded.size() > before);
@@ -380,26 +342,6 @@ public final class SpringEnvironment {
       }
     }
     return groups;
-  }
-
-  /**
-   * A layer and what the path of its file says about its precedence.
-   *
-   * @param attachment 0, or for an attached file a number that grows with its precedence
-   */
-  private record RankedLayer(SpringFile file, Layer layer, int attachment) {
-
-    static Comparator<RankedLayer> order(ActiveProfiles active) {
-      return Comparator.<RankedLayer>comparingInt(layer -> layer.file.bootstrap() ? 0 : 1)
-          .thenComparing(layer -> layer.file.external())
-          .thenComparing(layer -> layer.attachment > 0)
-          .thenComparingInt(layer -> active.rank(layer.file.profile()))
-          .thenComparingInt(RankedLayer::attachment)
-          .thenComparingInt(layer -> layer.file.folderRank())
-          .thenComparingInt(layer -> layer.file.extensionRank())
-          .thenComparing(layer -> layer.layer.document().path())
-          .thenComparingInt(layer -> layer.layer.document().index());
-    }
   }
 
   /** Returns the first place that sets anything under {@code prefix}, in any profile. */

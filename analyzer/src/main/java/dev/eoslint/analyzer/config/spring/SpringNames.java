@@ -1,8 +1,10 @@
 package dev.eoslint.analyzer.config.spring;
 
 import dev.eoslint.analyzer.config.FlatKeys;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The spellings of property names that Spring Boot takes for the same name ("relaxed binding").
@@ -71,6 +73,11 @@ public final class SpringNames {
       return Optional.empty();
     }
     return Optional.of(name.charAt(end) == '.' ? name.substring(end + 1) : name.substring(end));
+  }
+
+  /** Returns the items of a list that is separated by commas. */
+  static List<String> itemsOf(String list) {
+    return Stream.of(list.split(",")).map(String::strip).filter(item -> !item.isEmpty()).toList();
   }
 
   private static Optional<String> mapKey(String prefix, String variable) {

@@ -28,16 +28,19 @@ public final class SpringProperties {
   private static final Pattern CANONICAL_NAME = Pattern.compile("[a-z0-9.\\[\\]-]+");
 
   private final Optional<String> profile;
+  private final ActiveProfiles active;
   private final Map<String, SpringProperty> properties;
   private final Set<String> writtenKeys;
   private final EnvironmentVariables variables;
 
   private SpringProperties(
       Optional<String> profile,
+      ActiveProfiles active,
       Map<String, SpringProperty> properties,
       Set<String> writtenKeys,
       EnvironmentVariables variables) {
     this.profile = profile;
+    this.active = active;
     this.properties = properties;
     this.writtenKeys = writtenKeys;
     this.variables = variables;
@@ -51,7 +54,10 @@ public final class SpringProperties {
    * @param variables what overrides them
    */
   static SpringProperties merge(
-      Optional<String> profile, List<Layer> layers, EnvironmentVariables variables) {
+      Optional<String> profile,
+      ActiveProfiles active,
+      List<Layer> layers,
+      EnvironmentVariables variables) {
     Map<String, Written> winners = new LinkedHashMap<>();
     Set<String> writtenKeys = new HashSet<>();
     for (Layer layer : layers) {
@@ -67,7 +73,7 @@ public final class SpringProperties {
     }
     Map<String, SpringProperty> properties =
         new PropertyResolver(winners, writtenKeys, variables).resolveAll();
-    return new SpringProperties(profile, properties, writtenKeys, variables);
+    return new SpringProperties(profile, active, properties, writtenKeys, variables);
   }
 
   /** Returns the profile of this view; empty for the view without a profile. */
@@ -75,9 +81,9 @@ public final class SpringProperties {
     return profile;
   }
 
-  /** Returns whether an expression such as {@code !test} holds for the name of this view. */
+  /** Returns whether an expression such as {@code !test} holds in this view. */
   public boolean accepts(String profileExpression) {
-    return ProfileExpression.parse(profileExpression).holds(Set.of(profile.orElse("default")));
+    return ProfileExpression.parse(profileExpression).holds(active.names());
   }
 
   /**
@@ -131,7 +137,7 @@ public final class SpringProperties {
     }
     Map<String, SpringProperty> merged = new LinkedHashMap<>(properties);
     promoted.forEach(property -> merged.put(SpringNames.uniform(property.key()), property));
-    return new SpringProperties(profile, merged, writtenKeys, variables);
+    return new SpringProperties(profile, active, merged, writtenKeys, variables);
   }
 
   /** Returns all properties. */

@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.infra.workload.ImageName;
 import dev.eoslint.analyzer.infra.workload.InstanceCount;
 import dev.eoslint.analyzer.infra.workload.InstanceVariables;
 import dev.eoslint.analyzer.infra.workload.ManifestView;
+import dev.eoslint.analyzer.infra.workload.Rendering;
 import dev.eoslint.analyzer.infra.workload.Workload;
 import dev.eoslint.analyzer.infra.workload.Workload.Platform;
 import dev.eoslint.analyzer.infra.workload.WorkloadContainer;
@@ -59,6 +60,7 @@ public final class ComposeReader {
                     key.startsWith("services.")
                         && (key.endsWith(".image")
                             || key.contains(".build")
+                            || key.contains(".environment")
                             || key.endsWith(".deploy.replicas")
                             || key.endsWith(".scale")));
   }
@@ -66,11 +68,11 @@ public final class ComposeReader {
   /**
    * Returns the services of a document.
    *
-   * @param folder the folder of the file, empty for the root
+   * @param file its path
    */
-  public static List<Workload> workloads(ManifestView document, String folder) {
+  public static List<Workload> workloads(ManifestView document, String file) {
     Map<List<String>, List<Workload>> equal = new LinkedHashMap<>();
-    for (Workload workload : services(document, folder)) {
+    for (Workload workload : services(document, file)) {
       List<String> group =
           workload.isComplete()
               ? fingerprint(service(document, workload.name()))
@@ -83,12 +85,12 @@ public final class ComposeReader {
   /**
    * Returns the services of a document, each with its own number of instances.
    *
-   * @param folder the folder of the file, empty for the root
+   * @param file its path
    */
-  public static List<Workload> services(ManifestView document, String folder) {
+  public static List<Workload> services(ManifestView document, String file) {
     return document.names("services").stream()
         .filter(name -> !service(document, name).entries().isEmpty())
-        .map(name -> workload(name, service(document, name), folder))
+        .map(name -> workload(name, service(document, name), file))
         .toList();
   }
 
@@ -113,7 +115,8 @@ public final class ComposeReader {
     return document.below("services." + name);
   }
 
-  private static Workload workload(String name, ManifestView service, String folder) {
+  private static Workload workload(String name, ManifestView service, String file) {
+    String folder = Folders.parent(file);
     Site declaration = service.entries().get(0).site();
     WorkloadContainer container =
         new WorkloadContainer(
@@ -123,7 +126,8 @@ public final class ComposeReader {
             variables(service),
             WorkloadContainer.Replaced.in(service, "entrypoint", "command"),
             WorkloadContainer.optionsIn(service, "command"),
-            List.of());
+            List.of(),
+            Optional.empty());
     List<String> labels = new ArrayList<>();
     service.text("container_name").ifPresent(labels::add);
     return new Workload(
@@ -138,7 +142,9 @@ public final class ComposeReader {
         List.of(container),
         labels,
         Optional.empty(),
-        build(service, folder));
+        build(service, folder),
+        !service.text("deploy.update_config.order").equals(Optional.of("start-first")),
+        new Rendering(file));
   }
 
   private static Optional<InstanceCount> instances(ManifestView service) {
@@ -182,7 +188,7 @@ public final class ComposeReader {
 
   private static Map<String, List<Value>> variables(ManifestView service) {
     ContainerVariables variables = new ContainerVariables();
-    if (instances(service).filter(count -> count.number() > 1).isPresent()) {
+    if (canScale(service)) {
       service
           .entry("hostname")
           .ifPresent(entry -> set("HOSTNAME", interpolated(entry), service, variables));
@@ -204,6 +210,16 @@ public final class ComposeReader {
             .map(ComposeReader::interpolated)
             .toList());
     return variables.toMap();
+  }
+
+  /**
+   * A fixed container name or host port keeps {@code up --scale} from starting a second container.
+   */
+  private static boolean canScale(ManifestView service) {
+    return instances(service)
+        .map(count -> count.number() > 1)
+        .orElseGet(
+            () -> service.entry("container_name").isEmpty() && service.items("ports").isEmpty());
   }
 
   private static void set(

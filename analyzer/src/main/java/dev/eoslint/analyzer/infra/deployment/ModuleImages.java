@@ -20,6 +20,7 @@ import dev.eoslint.analyzer.source.Folders;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceText;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,22 +50,21 @@ final class ModuleImages {
 
   private final ConfigurationFiles files;
   private final Modules modules;
-  private final Map<ApplicationModule, List<Workload>> running;
   private final Set<String> manifests;
   private final Map<ApplicationModule, List<Dockerfile>> dockerfiles = new LinkedHashMap<>();
   private final Deferred<Map<ApplicationModule, List<SourceFile>>> launchers =
       new Deferred<>(this::findLaunchers);
   private final Map<SourceFile, Set<String>> names = new HashMap<>();
 
-  ModuleImages(
-      ConfigurationFiles files, Modules modules, Map<ApplicationModule, List<Workload>> running) {
+  ModuleImages(ConfigurationFiles files, Modules modules, Collection<Workload> running) {
     this.files = files;
     this.modules = modules;
-    this.running = running;
     this.manifests =
-        running.values().stream()
-            .flatMap(List::stream)
-            .map(workload -> workload.declaration().file())
+        running.stream()
+            .flatMap(
+                workload ->
+                    Stream.concat(Stream.of(workload.declaration()), workload.settingSites()))
+            .map(Site::file)
             .collect(Collectors.toSet());
     Deferred<ModuleNames> moduleNames = new Deferred<>(() -> new ModuleNames(modules));
     for (SourceFile file : files.ofKind(FileKind.SHELL)) {
@@ -74,21 +74,29 @@ final class ModuleImages {
     }
   }
 
-  Set<ApplicationModule> modules() {
-    return dockerfiles.keySet();
+  /** Returns the working folder on which all images of a module agree. */
+  Optional<String> workingFolder(ApplicationModule module) {
+    List<Optional<String>> all =
+        dockerfiles.getOrDefault(module, List.of()).stream()
+            .map(file -> file.image().workingFolder())
+            .distinct()
+            .toList();
+    return all.size() == 1 ? all.get(0) : Optional.empty();
   }
 
   /**
    * Returns what each image of a module gives to its program where deployments set {@code
    * deployed}.
    */
-  List<Map<String, Value>> launches(ApplicationModule module, Map<String, Value> deployed) {
+  List<Map<String, Value>> launches(
+      ApplicationModule module, Target target, Map<String, Value> deployed) {
     return dockerfiles.getOrDefault(module, List.of()).stream()
         .map(
             file ->
                 Launch.variables(
                     file.image(),
-                    running.getOrDefault(module, List.of()),
+                    target.workloads(),
+                    target.inProduction(),
                     deployed,
                     name -> filesSetting(name, module).anyMatch(path -> !manifests.contains(path))))
         .toList();

@@ -52,6 +52,18 @@ final class ModuleMatching {
     return matching.matched;
   }
 
+  /** Does the same for workloads that the user has named for some applications. */
+  static Map<Workload, ApplicationModule> matchTo(
+      List<Workload> workloads, Modules modules, List<ApplicationModule> meant) {
+    Map<Workload, ApplicationModule> matched = match(workloads, modules);
+    List<Workload> own =
+        workloads.stream().filter(each -> each.isComplete() && !isInfrastructure(each)).toList();
+    if (meant.size() == 1 && own.size() == 1) {
+      matched.put(own.get(0), meant.get(0));
+    }
+    return matched;
+  }
+
   /** Returns whether a container runs a well-known server. */
   static boolean isInfrastructure(WorkloadContainer container) {
     return container.image().filter(InfrastructureImages::contains).isPresent();
@@ -170,12 +182,12 @@ final class ModuleMatching {
     boolean alone =
         matched.keySet().stream()
             .noneMatch(other -> other.platform() == Platform.HELM && other.scope().equals(scope));
-    if (alone && open.size() == 1) {
+    if (alone && open.stream().map(Workload::name).distinct().count() == 1) {
       Workload workload = open.get(0);
       workload
           .chart()
           .flatMap(chart -> names.only(List.of(chart), workload.declaration().file()))
-          .ifPresent(module -> matched.put(workload, module));
+          .ifPresent(module -> open.forEach(each -> matched.put(each, module)));
     }
   }
 

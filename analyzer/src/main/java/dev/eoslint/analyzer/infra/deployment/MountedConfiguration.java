@@ -1,109 +1,64 @@
 package dev.eoslint.analyzer.infra.deployment;
 
 import dev.eoslint.analyzer.config.AttachedFile;
-import dev.eoslint.analyzer.config.ConfigEntry;
-import dev.eoslint.analyzer.config.ConfigFile;
-import dev.eoslint.analyzer.config.Stages;
-import dev.eoslint.analyzer.infra.workload.ImageName;
+import dev.eoslint.analyzer.config.AttachedFile.Loading;
 import dev.eoslint.analyzer.infra.workload.MountedFile;
-import dev.eoslint.analyzer.infra.workload.Workload;
 import dev.eoslint.analyzer.infra.workload.WorkloadContainer;
-import dev.eoslint.analyzer.model.ApplicationModule;
-import dev.eoslint.analyzer.source.Folders;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Works out the files that an application gets from the volumes of its workloads.
+ * Works out which of a container's files lie where Spring Boot looks by itself: in the working
+ * folder, in its {@code config} folder, or right below that.
  *
- * @param own the workloads that run {@code module}, out of {@code all}
+ * @param workingFolder empty if neither the manifest nor a Dockerfile names it
+ * @param fetched the ConfigMap that the application imports from the cluster
  */
-record MountedConfiguration(ApplicationModule module, List<Workload> own, List<Workload> all) {
-  List<AttachedFile> files() {
-    return own.stream()
-        .flatMap(workload -> containerOf(workload).stream())
-        .flatMap(container -> container.files().stream())
+record MountedConfiguration(Optional<String> workingFolder, Optional<String> fetched) {
+  private static final Pattern BELOW_WORKING_FOLDER = Pattern.compile("(?:config/(?:[^/]+/)?)?");
+  private static final Pattern CONFIG_FOLDER = Pattern.compile(".*/config/(?:[^/]+/)?");
+
+  /** Jib and buildpacks unpack the jar, so a mount can add to the class path. */
+  private static final Pattern CLASS_PATH =
+      Pattern.compile(".*/(?:resources|classes)/(?:config/)?");
+
+  Stream<AttachedFile> of(WorkloadContainer container) {
+    return container.files().stream()
         .distinct()
-        .filter(file -> !Stages.isForDevelopment(file.source()))
-        .collect(Collectors.groupingBy(MountedFile::name, TreeMap::new, Collectors.toList()))
-        .values()
-        .stream()
-        .flatMap(
-            namesakes ->
-                layers(Stages.inProduction(withoutForeign(namesakes), MountedFile::source)))
-        .toList();
-  }
-
-  /** The application's container has its name, or else comes before the sidecars. */
-  private Optional<WorkloadContainer> containerOf(Workload workload) {
-    return workload.containers().stream()
-        .filter(container -> !ModuleMatching.isInfrastructure(container))
-        .max(
-            Comparator.comparing(
-                container ->
-                    module
-                        .names()
-                        .contains(
-                            container.image().map(ImageName::name).orElse(container.name()))));
-  }
-
-  /**
-   * Services in different namespaces can each have a ConfigMap of one name, beside their manifests.
-   */
-  private List<MountedFile> withoutForeign(List<MountedFile> namesakes) {
-    List<MountedFile> near =
-        namesakes.stream().filter(file -> nearness(file, own) >= nearness(file, all)).toList();
-    return near.isEmpty() ? namesakes : near;
-  }
-
-  private static long nearness(MountedFile file, List<Workload> workloads) {
-    List<String> around = Folders.upwardsFrom(file.source());
-    return workloads.stream()
         .filter(
-            workload ->
-                workload.containers().stream()
-                    .anyMatch(container -> container.files().contains(file)))
-        .mapToLong(
-            workload ->
-                Folders.upwardsFrom(workload.declaration().file()).stream()
-                    .filter(around::contains)
-                    .count())
-        .max()
-        .orElse(0);
+            file ->
+                file.access() != MountedFile.Access.API
+                    || fetched.equals(Optional.of(file.folder())))
+        .map(
+            file ->
+                file.access() == MountedFile.Access.API
+                    ? new AttachedFile(file.name(), "", Loading.IMPORTED, file.content())
+                    : new AttachedFile(
+                        file.name(),
+                        file.folder(),
+                        isSearched(file) ? Loading.BY_DEFAULT : Loading.IF_NAMED,
+                        file.content()));
   }
 
-  /** Each environment is a layer. A key that all of them set never keeps its packaged value. */
-  private static Stream<AttachedFile> layers(List<MountedFile> alternatives) {
-    MountedFile first = alternatives.get(0);
-    if (alternatives.stream().map(MountedFile::content).allMatch(first.content()::equals)) {
-      return Stream.of(new AttachedFile(first.name(), first.content()));
+  private boolean isSearched(MountedFile file) {
+    String folder = file.folder();
+    if (folder.isEmpty() || CLASS_PATH.matcher(folder).matches()) {
+      return true;
     }
-    List<String> sources = alternatives.stream().map(MountedFile::source).toList();
-    List<Set<String>> keys =
-        alternatives.stream()
-            .map(file -> file.content().entries().map(ConfigEntry::key).collect(Collectors.toSet()))
-            .toList();
-    ConfigFile common =
-        first
-            .content()
-            .mapEntries(
-                entries ->
-                    entries.stream()
-                        .filter(entry -> keys.stream().allMatch(each -> each.contains(entry.key())))
-                        .toList());
-    return Stream.concat(
-        Stream.of(new AttachedFile(first.name(), common)),
-        alternatives.stream()
-            .map(
-                file ->
-                    new AttachedFile(
-                        file.name(),
-                        Optional.of(Stages.nameOf(file.source(), sources)),
-                        file.content())));
+    return workingFolder
+        .map(path -> path.endsWith("/") ? path : path + "/")
+        .map(
+            path ->
+                folder.startsWith(path)
+                    && BELOW_WORKING_FOLDER.matcher(folder.substring(path.length())).matches())
+        .orElseGet(() -> mayBeSearched(file));
+  }
+
+  /** No image works in /etc, and a whole volume in the working folder would hide the jar. */
+  private static boolean mayBeSearched(MountedFile file) {
+    return !file.folder().startsWith("/etc/")
+        && (file.access() == MountedFile.Access.SUBPATH
+            || CONFIG_FOLDER.matcher(file.folder()).matches());
   }
 }

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.infra.deployment;
 
 import dev.eoslint.analyzer.config.AttachedFile;
+import dev.eoslint.analyzer.config.AttachedFile.Loading;
 import dev.eoslint.analyzer.config.ConfigurationFiles;
 import dev.eoslint.analyzer.config.placeholder.Placeholders;
 import dev.eoslint.analyzer.config.spring.SpringEnvironment;
@@ -11,6 +12,7 @@ import dev.eoslint.analyzer.project.Modules;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.Folders;
 import dev.eoslint.analyzer.source.SourceFile;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +30,11 @@ final class ServedConfiguration {
   private static final String LOCATIONS = "spring.cloud.config.server.native.search-locations";
   private static final Pattern LOCATION =
       Pattern.compile("(?:optional:)?(classpath:/*|file:)(?:/*\\$\\{user\\.dir}/)?(.*)");
+
+  private static final List<String> DEFAULT_LOCATIONS =
+      List.of("classpath:/", "classpath:/config", "file:./", "file:./config");
+  private static final String IMPORT = "spring.config.import";
+  private static final String PROFILE = "{profile}";
 
   private final ConfigurationFiles files;
   private final Modules modules;
@@ -59,7 +66,7 @@ final class ServedConfiguration {
             .toList();
   }
 
-  /** Returns the files for all clients, and then those with the name of {@code client}. */
+  /** Returns, for each location in turn, the files for all clients and those of {@code client}. */
   List<AttachedFile> of(ApplicationModule client) {
     Optional<ApplicationModule> server =
         nearestTo(client).filter(found -> !found.equals(client) && isClient(client));
@@ -74,27 +81,55 @@ final class ServedConfiguration {
             .map(this::nameOf)
             .filter(other -> other.startsWith(name + "-"))
             .toList();
-    return Stream.of("application", name)
-        .distinct()
-        .flatMap(
-            stem ->
-                all.stream()
-                    .filter(
-                        file ->
-                            folders.contains(file.folder())
-                                && isOf(stem, file)
-                                && longer.stream().noneMatch(other -> isOf(other, file)))
-                    .flatMap(
-                        file ->
-                            files
-                                .read(file)
-                                .map(
-                                    content ->
-                                        new AttachedFile(
-                                            "application" + file.name().substring(stem.length()),
-                                            content))
-                                .stream()))
-        .toList();
+    Loading loading = imports(client, "configserver:") ? Loading.IMPORTED : Loading.ALWAYS;
+    List<SourceFile> offered =
+        all.stream()
+            .filter(
+                file ->
+                    !packaged.getOrDefault(server.get(), List.of()).contains(file)
+                        && longer.stream().noneMatch(other -> isOf(other, file)))
+            .toList();
+    List<AttachedFile> served = new ArrayList<>();
+    for (String folder : folders) {
+      for (String stem : Stream.of("application", name).distinct().toList()) {
+        for (SourceFile file : offered) {
+          servedName(file, folder, stem)
+              .flatMap(
+                  as -> files.read(file).map(content -> new AttachedFile(as, "", loading, content)))
+              .ifPresent(served::add);
+        }
+      }
+    }
+    return served;
+  }
+
+  /** Returns the name of the packaged file that holds for the same profile. */
+  private static Optional<String> servedName(SourceFile file, String folder, String stem) {
+    if (!isOf(stem, file)) {
+      return Optional.empty();
+    }
+    String ending = file.name().substring(stem.length());
+    return Stream.of(file.folder().split("/"))
+        .filter(profile -> folder.replace(PROFILE, profile).equals(file.folder()))
+        .findFirst()
+        .map(
+            profile ->
+                "application"
+                    + (folder.contains(PROFILE) && ending.startsWith(".") ? "-" + profile : "")
+                    + ending);
+  }
+
+  /** Returns the ConfigMap that Spring Cloud Kubernetes serves to a module. */
+  Optional<String> importedConfigMap(ApplicationModule module) {
+    return Stream.concat(
+            texts(module, "spring.cloud.kubernetes.config.name"),
+            texts(module, "spring.application.name"))
+        .findFirst()
+        .filter(any -> imports(module, "kubernetes:"));
+  }
+
+  private boolean imports(ApplicationModule module, String scheme) {
+    return texts(module, IMPORT).anyMatch(each -> each.contains(scheme));
   }
 
   private Optional<ApplicationModule> nearestTo(ApplicationModule client) {
@@ -108,7 +143,7 @@ final class ServedConfiguration {
 
   private boolean isClient(ApplicationModule module) {
     return texts(module, "spring.cloud.config.enabled").noneMatch("false"::equals)
-        && (texts(module, "spring.config.import").anyMatch(each -> each.contains("configserver:"))
+        && (imports(module, "configserver:")
             || texts(module, "spring.cloud.config.uri").findAny().isPresent()
             || texts(module, "spring.cloud.config.discovery.enabled").anyMatch("true"::equals));
   }
@@ -127,16 +162,20 @@ final class ServedConfiguration {
   /** A relative folder starts at the server's module or at one above it. */
   private List<String> foldersOf(ApplicationModule server, String client) {
     List<String> locations = texts(server, LOCATIONS).toList();
-    return (locations.isEmpty() ? Stream.of("classpath:config") : locations.stream())
-        .map(each -> LOCATION.matcher(each.replace("{application}", client)))
-        .filter(Matcher::matches)
-        .flatMap(
-            location ->
-                (location.group(1).equals("file:")
-                        ? Folders.upwardsFrom(server.root())
-                        : List.of(Folders.child(server.root(), "src/main/resources")))
-                    .stream().flatMap(base -> Folders.resolve(base, location.group(2)).stream()))
-        .toList();
+    return (locations.isEmpty() ? DEFAULT_LOCATIONS : locations)
+        .stream()
+            .map(each -> LOCATION.matcher(each.replace("{application}", client)))
+            .filter(Matcher::matches)
+            .flatMap(
+                location ->
+                    (location.group(1).equals("file:")
+                            ? (locations.isEmpty()
+                                ? List.of(server.root())
+                                : Folders.upwardsFrom(server.root()))
+                            : List.of(Folders.child(server.root(), "src/main/resources")))
+                        .stream()
+                            .flatMap(base -> Folders.resolve(base, location.group(2)).stream()))
+            .toList();
   }
 
   private Stream<String> texts(ApplicationModule module, String property) {

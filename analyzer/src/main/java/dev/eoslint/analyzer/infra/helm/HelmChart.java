@@ -32,4 +32,8 @@ record HelmChart(
     boolean direct = charts >= 0 && folder.indexOf('/', charts + "charts/".length()) < 0;
     return direct ? Optional.of(folder.substring(0, Math.max(charts - 1, 0))) : Optional.empty();
   }
+
+  HelmChart withOverrides(List<SourceFile> others) {
+    return new HelmChart(folder, name, values, others, templates);
+  }
 }

@@ -4,10 +4,12 @@ import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.ConfigFile;
 import dev.eoslint.analyzer.config.ConfigReaders;
 import dev.eoslint.analyzer.config.ConfigurationFiles;
-import dev.eoslint.analyzer.config.Stages;
+import dev.eoslint.analyzer.config.placeholder.PlaceholderSyntax;
 import dev.eoslint.analyzer.infra.kubernetes.KubernetesReader;
+import dev.eoslint.analyzer.infra.workload.EntryValues;
 import dev.eoslint.analyzer.infra.workload.ManifestScan;
 import dev.eoslint.analyzer.infra.workload.ManifestView;
+import dev.eoslint.analyzer.infra.workload.Rendering;
 import dev.eoslint.analyzer.infra.workload.Workload;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.Folders;
@@ -21,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /**
  * Reads workloads out of Helm charts. A chart is read once with its {@code values.yaml} and once
@@ -31,11 +32,6 @@ import java.util.regex.Pattern;
 public final class HelmReader {
 
   private static final String CHART_FILE = "Chart.yaml";
-  private static final Pattern VALUES_FILE =
-      Pattern.compile("(?i)(?:.*[-_.])?values(?:[-_.].*)?\\.ya?ml");
-
-  /** Values that only try out the chart. */
-  private static final Set<String> TRIAL_FOLDERS = Set.of("ci", "test", "tests", "examples");
 
   private final ConfigurationFiles files;
   private final Map<String, HelmChart> charts;
@@ -57,6 +53,16 @@ public final class HelmReader {
     }
     Map<String, HelmChart> charts = new TreeMap<>();
     byChart.forEach((folder, own) -> charts.put(folder, chart(folder, own, files)));
+    ValuesFiles overrides = new ValuesFiles(files, List.copyOf(charts.values()));
+    Map<HelmChart, List<SourceFile>> byOverridden = new HashMap<>();
+    for (SourceFile file : charts.isEmpty() ? List.<SourceFile>of() : yaml) {
+      overrides
+          .chartOf(file, owner(file.folder(), charts.keySet()).map(charts::get))
+          .ifPresent(
+              chart -> byOverridden.computeIfAbsent(chart, first -> new ArrayList<>()).add(file));
+    }
+    charts.replaceAll(
+        (folder, chart) -> chart.withOverrides(byOverridden.getOrDefault(chart, List.of())));
     return new HelmReader(files, charts);
   }
 
@@ -67,7 +73,6 @@ public final class HelmReader {
   private static HelmChart chart(String folder, List<SourceFile> own, ConfigurationFiles files) {
     String prefix = folder.isEmpty() ? "" : folder + "/";
     Optional<SourceFile> values = Optional.empty();
-    List<SourceFile> overrides = new ArrayList<>();
     List<SourceFile> templates = new ArrayList<>();
     String name = folder.substring(folder.lastIndexOf('/') + 1);
     for (SourceFile file : own) {
@@ -78,11 +83,9 @@ public final class HelmReader {
         templates.add(file);
       } else if (path.matches("values\\.(?i:ya?ml)")) {
         values = Optional.of(file);
-      } else if (isOverride(path)) {
-        overrides.add(file);
       }
     }
-    return new HelmChart(folder, name, values, overrides, templates);
+    return new HelmChart(folder, name, values, List.of(), templates);
   }
 
   private static Optional<String> chartName(SourceFile file, ConfigurationFiles files) {
@@ -94,74 +97,110 @@ public final class HelmReader {
         .findFirst();
   }
 
-  private static boolean isOverride(String path) {
-    List<String> parts = List.of(path.split("/"));
-    String name = parts.get(parts.size() - 1);
-    boolean inValuesFolder = parts.size() > 1 && parts.get(parts.size() - 2).equals("values");
-    return parts.stream().noneMatch(TRIAL_FOLDERS::contains)
-        && (inValuesFolder || VALUES_FILE.matcher(name).matches());
-  }
-
   /** Returns whether a file is a part of a chart and means nothing alone. */
   public boolean owns(SourceFile file) {
     return owner(file.folder(), charts.keySet()).isPresent();
   }
 
-  /** What a chart runs with one values file, and whether production can use that file. */
-  public record Reading(List<Workload> workloads, boolean inProduction) {}
-
   /** Returns what the charts run, once for each of their values files. */
-  public List<Reading> readings() {
+  public List<List<Workload>> readings() {
     return charts.values().stream().flatMap(chart -> readings(chart).stream()).toList();
   }
 
-  private List<Reading> readings(HelmChart chart) {
+  private List<List<Workload>> readings(HelmChart chart) {
     if (chart.templates().isEmpty()) {
       return List.of();
     }
-    List<Reading> readings = new ArrayList<>();
+    List<List<Workload>> readings = new ArrayList<>();
     Map<List<String>, ConfigFile> parsed = new HashMap<>();
     List<SourceText> templates =
         chart.templates().stream()
             .map(files::text)
             .filter(text -> ManifestScan.mayMatter(text.content()))
             .toList();
-    Map<String, HelmValues> byFile = valuesOf(chart);
-    List<String> inProduction = Stages.inProduction(List.copyOf(byFile.keySet()), file -> file);
-    byFile.forEach(
-        (file, values) -> {
-          KubernetesReader reader =
-              KubernetesReader.ofChart(
-                  chart.folder(), chart.name(), HelmVariables.of(values), file, files);
-          for (SourceText written : templates) {
-            SourceText text = new CopiedValues(new HelmTemplate(written, values)).marked();
-            HelmTemplate template = new HelmTemplate(text, values);
-            parsed
-                .computeIfAbsent(
-                    List.of(text.path(), text.content()), first -> ConfigReaders.yaml().read(text))
-                .mapEntries(new CopiedValues(template)::addedTo)
-                .documents()
-                .forEach(document -> reader.add(ManifestView.of(document, template)));
-          }
-          readings.add(new Reading(reader.workloads(), inProduction.contains(file)));
-        });
+    valuesOf(chart)
+        .forEach(
+            (rendering, values) -> {
+              KubernetesReader reader =
+                  KubernetesReader.ofChart(
+                      new KubernetesReader.Chart(
+                          chart.folder(), chart.name(), HelmVariables.of(values)),
+                      rendering,
+                      files);
+              for (SourceText written : templates) {
+                SourceText text = new CopiedValues(new HelmTemplate(written, values)).marked();
+                HelmTemplate template = new HelmTemplate(text, values);
+                parsed
+                    .computeIfAbsent(
+                        List.of(text.path(), text.content()),
+                        first -> ConfigReaders.yaml().read(text))
+                    .mapEntries(new CopiedValues(template)::addedTo)
+                    .documents()
+                    .forEach(document -> reader.add(ManifestView.of(document, template)));
+              }
+              readings.add(reader.workloads());
+            });
     return readings;
   }
 
-  /** Returns the values of each reading, by the path of the file that it adds last. */
-  private Map<String, HelmValues> valuesOf(HelmChart chart) {
+  private Map<Rendering, HelmValues> valuesOf(HelmChart chart) {
     HelmValues own = withFile(HelmValues.none(chart.name()), chart.values());
-    Map<String, HelmValues> all = new LinkedHashMap<>();
-    all.put(Folders.child(chart.folder(), "values.yaml"), own);
-    chart.overrides().forEach(file -> all.put(file.path(), withFile(own, Optional.of(file))));
-    for (HelmChart above : chart.folderAbove().map(charts::get).stream().toList()) {
-      HelmValues base = below(own, chart.name(), above.values());
-      all.put(Folders.child(above.folder(), "values.yaml"), base);
-      above
-          .overrides()
-          .forEach(file -> all.put(file.path(), below(base, chart.name(), Optional.of(file))));
+    String defaults = Folders.child(chart.folder(), "values.yaml");
+    Map<Rendering, HelmValues> all = new LinkedHashMap<>();
+    all.put(over(defaults), own);
+    chart
+        .overrides()
+        .forEach(file -> all.put(over(file.path(), defaults), withFile(own, Optional.of(file))));
+    for (HelmChart above : charts.values()) {
+      keyIn(above, chart)
+          .ifPresent(
+              key -> {
+                HelmValues base = below(own, key, above.values());
+                String umbrella = Folders.child(above.folder(), "values.yaml");
+                all.put(over(umbrella, defaults), base);
+                above
+                    .overrides()
+                    .forEach(
+                        file ->
+                            all.put(
+                                over(file.path(), umbrella, defaults),
+                                below(base, key, Optional.of(file))));
+              });
     }
     return all;
+  }
+
+  /**
+   * Returns the key under which an umbrella chart has the values of {@code part}, if that is one of
+   * its own.
+   */
+  private Optional<String> keyIn(HelmChart umbrella, HelmChart part) {
+    boolean inside = part.folderAbove().equals(Optional.of(umbrella.folder()));
+    return files.file(Folders.child(umbrella.folder(), CHART_FILE)).stream()
+        .filter(any -> !umbrella.equals(part))
+        .flatMap(files::documents)
+        .flatMap(
+            document ->
+                ManifestView.of(document, EntryValues.asWritten(PlaceholderSyntax.PROPERTIES))
+                    .items("dependencies")
+                    .stream())
+        .filter(
+            each ->
+                inside
+                    ? each.written("name").equals(Optional.of(part.name()))
+                    : each.written("repository")
+                        .flatMap(
+                            url ->
+                                Folders.resolve(
+                                    umbrella.folder(), url.replaceFirst("^file://", "")))
+                        .equals(Optional.of(part.folder())))
+        .map(each -> each.written("alias").orElse(part.name()))
+        .findFirst()
+        .or(() -> Optional.of(part.name()).filter(any -> inside));
+  }
+
+  private static Rendering over(String source, String... bases) {
+    return new Rendering(source, Set.of(bases), List.of());
   }
 
   private HelmValues withFile(HelmValues values, Optional<SourceFile> file) {

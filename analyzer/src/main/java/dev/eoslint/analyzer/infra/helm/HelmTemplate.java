@@ -14,9 +14,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** What the entries of a Helm template come to with some values. */
 final class HelmTemplate implements EntryValues {
+
+  static final Pattern ACTION = Pattern.compile("\\{\\{[^{}]*+}}");
+
+  private static final String UNRENDERED = "${unrendered}";
 
   private final SourceText text;
   private final TemplateBlocks blocks;
@@ -76,10 +83,67 @@ final class HelmTemplate implements EntryValues {
         entry.value(),
         entry.site(),
         PlaceholderSyntax.PROPERTIES,
-        name ->
-            name.startsWith(".")
-                ? values.find(absolute(name, entry.keySite()))
-                : variables.find(name));
+        name -> name.startsWith(".") ? find(name, entry, variables) : variables.find(name));
+  }
+
+  private Optional<Value> find(String name, ConfigEntry user, PropertyLookup variables) {
+    String absolute = absolute(name, user.keySite());
+    // To 'default', false and 0 are as good as missing.
+    boolean replaced =
+        values.isTrue(absolute).equals(Optional.of(false))
+            && ACTION
+                .matcher(user.value())
+                .results()
+                .anyMatch(
+                    action -> action.group().contains(name) && action.group().contains("default "));
+    return values.find(absolute).filter(any -> !replaced).map(value -> expanded(value, variables));
+  }
+
+  /**
+   * Kubernetes expands a {@code $(NAME)} that the values have put into a variable of a container.
+   */
+  private static Value expanded(Value value, PropertyLookup variables) {
+    return value
+        .text()
+        .filter(text -> text.contains("$(") && !variables.equals(PropertyLookup.NONE))
+        .flatMap(
+            text ->
+                value
+                    .innermostOrigin()
+                    .map(
+                        site ->
+                            Placeholders.resolve(
+                                text, site, PlaceholderSyntax.PROPERTIES, variables)))
+        .orElse(value);
+  }
+
+  @Override
+  public ConfigEntry rendered(ConfigEntry entry) {
+    String filled = filled(entry, action -> UNRENDERED);
+    // A user changes it in the values file, if that has a part in it.
+    Site place =
+        value(entry, PropertyLookup.NONE).origins().stream()
+            .filter(site -> !site.file().equals(text.path()))
+            .findFirst()
+            .orElse(entry.site());
+    return new ConfigEntry(
+        entry.key(),
+        presence(entry) == Presence.PRESENT ? filled : filled.replace("=", "=" + UNRENDERED),
+        place,
+        place,
+        entry.style());
+  }
+
+  /** Returns the text of an entry with the output of each action, or else with its stand-in. */
+  String filled(ConfigEntry entry, UnaryOperator<String> standIn) {
+    return ACTION
+        .matcher(entry.value())
+        .replaceAll(
+            action ->
+                Matcher.quoteReplacement(
+                    value(entry.withValue(action.group()), PropertyLookup.NONE)
+                        .textByDefault()
+                        .orElseGet(() -> standIn.apply(action.group()))));
   }
 
   private static String dotInside(TemplateBlocks.Branch branch, String dot) {

@@ -6,9 +6,9 @@ import dev.eoslint.analyzer.config.ConfigFile;
 import dev.eoslint.analyzer.config.ConfigurationFiles;
 import dev.eoslint.analyzer.config.EmbeddedFile;
 import dev.eoslint.analyzer.config.ValueStyle;
-import dev.eoslint.analyzer.config.placeholder.PropertyLookup;
 import dev.eoslint.analyzer.infra.workload.EntryValues;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.SourceText;
 import java.util.ArrayList;
@@ -20,11 +20,11 @@ import java.util.regex.Pattern;
 
 /** Renders the configuration files in a ConfigMap of a chart. */
 record RenderedFiles(HelmTemplate template, ConfigurationFiles files) {
-  private static final Pattern ACTION = Pattern.compile("\\{\\{[^{}]*+}}");
   private static final Pattern OUTPUT_LINE =
       Pattern.compile(
           "(?m)^[ \\t]*+(\\{\\{-?+\\s*+(?!/\\*|\\$\\w++\\s*+:?=|(?:if|else|end|with)\\b).*)$");
-  private static final Pattern FILE = Pattern.compile("\\.Files\\.Get\\s++\"([^\"]++)\"");
+  private static final Pattern FILE =
+      Pattern.compile("\\.Files\\.Get\\s++(\"[^\"]++\"|\\$?\\.[\\w.]++)");
   private static final Pattern VALUE =
       Pattern.compile("\\{\\{-?\\s*+(?:tpl\\s++)?(\\$?\\.[\\w.]*+)(?:\\s++[.$])?\\s*+[|}-]");
 
@@ -68,8 +68,16 @@ record RenderedFiles(HelmTemplate template, ConfigurationFiles files) {
     Matcher path = FILE.matcher(action);
     if (path.find()) {
       String chart = place.file().substring(0, place.file().lastIndexOf("templates/"));
-      return files
-          .file(chart + path.group(1))
+      return Optional.of(path.group(1))
+          .flatMap(
+              named ->
+                  named.startsWith("\"")
+                      ? Optional.of(named.replace("\"", ""))
+                      : template
+                          .values()
+                          .find(template.absolute(named, place))
+                          .flatMap(Value::text))
+          .flatMap(named -> files.file(chart + named))
           .flatMap(
               file ->
                   files
@@ -112,18 +120,11 @@ record RenderedFiles(HelmTemplate template, ConfigurationFiles files) {
     }
     Optional<ConfigEntry> whole =
         Optional.of(entry.value())
-            .filter(ACTION.asMatchPredicate())
+            .filter(HelmTemplate.ACTION.asMatchPredicate())
             .flatMap(action -> valueOf(action, entry.keySite()));
-    String text =
-        ACTION
-            .matcher(entry.value())
-            .replaceAll(
-                action ->
-                    Matcher.quoteReplacement(
-                        template
-                            .value(entry.withValue(action.group()), PropertyLookup.NONE)
-                            .textByDefault()
-                            .orElse(action.group())));
-    return whole.orElse(entry).withKey(entry.key()).withValue(text);
+    return whole
+        .orElse(entry)
+        .withKey(entry.key())
+        .withValue(template.filled(entry, action -> action));
   }
 }

@@ -47,6 +47,7 @@ public record Dockerfile(Image image, List<CoverageGap> gaps) {
         case "FROM" -> stage = from(text, global, stages);
         case "ARG" -> stage.declareArguments(text, global, mayBePassed);
         case "ENTRYPOINT" -> stage.setEntrypoint(text);
+        case "WORKDIR" -> stage.setWorkingFolder(text);
         case "CMD" -> stage.setCommand(text);
         case "ENV" -> {
           if (Image.hasUnclosedQuote(text)) {

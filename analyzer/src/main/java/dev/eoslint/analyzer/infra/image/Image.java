@@ -36,6 +36,7 @@ public final class Image {
   private Command entrypoint = Command.NONE;
   private Command command = Command.NONE;
   private boolean hasOwnCommand;
+  private Optional<String> workingFolder = Optional.empty();
 
   Image(String base) {
     this.base = base;
@@ -48,6 +49,16 @@ public final class Image {
 
   Map<String, Variable> environment() {
     return Collections.unmodifiableMap(environment);
+  }
+
+  /** Returns its {@code WORKDIR}, if that is a known absolute path. */
+  public Optional<String> workingFolder() {
+    return workingFolder;
+  }
+
+  void setWorkingFolder(Text text) {
+    workingFolder =
+        expanded(text.written().strip(), text.site()).text().filter(path -> path.startsWith("/"));
   }
 
   Command entrypoint() {
@@ -93,6 +104,7 @@ public final class Image {
     next.unread.addAll(unread);
     next.entrypoint = entrypoint;
     next.command = command;
+    next.workingFolder = workingFolder;
     return next;
   }
 

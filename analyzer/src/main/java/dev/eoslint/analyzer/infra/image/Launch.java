@@ -37,6 +37,7 @@ public final class Launch {
 
   private final Image image;
   private final List<Workload> workloads;
+  private final boolean inProduction;
   private final Predicate<String> maybeSet;
   private final Map<String, Value> deployed;
   private final Map<String, Value> variables = new HashMap<>();
@@ -44,9 +45,11 @@ public final class Launch {
   private Launch(
       Image image,
       List<Workload> workloads,
+      boolean inProduction,
       Map<String, Value> deployed,
       Predicate<String> maybeSet) {
     this.image = image;
+    this.inProduction = inProduction;
     this.workloads = workloads;
     this.deployed = new HashMap<>(deployed);
     this.maybeSet = maybeSet;
@@ -61,9 +64,10 @@ public final class Launch {
   public static Map<String, Value> variables(
       Image image,
       List<Workload> workloads,
+      boolean inProduction,
       Map<String, Value> deployed,
       Predicate<String> maybeSet) {
-    return new Launch(image, workloads, deployed, maybeSet).run();
+    return new Launch(image, workloads, inProduction, deployed, maybeSet).run();
   }
 
   private Map<String, Value> run() {
@@ -242,7 +246,7 @@ public final class Launch {
       return words;
     }
     boolean always =
-        workloads.stream().anyMatch(Workload::isProof)
+        inProduction
             && workloads.stream().flatMap(each -> each.containers().stream()).allMatch(replaces);
     return always ? List.of() : uncertain(words);
   }

@@ -1,14 +1,17 @@
 package dev.eoslint.analyzer.infra.kubernetes;
 
-import dev.eoslint.analyzer.config.ConfigEntry;
+import dev.eoslint.analyzer.config.ConfigDocument;
 import dev.eoslint.analyzer.config.ConfigurationFiles;
-import dev.eoslint.analyzer.config.placeholder.InstanceUniqueNames;
+import dev.eoslint.analyzer.config.EmbeddedFile;
+import dev.eoslint.analyzer.config.placeholder.PlaceholderSyntax;
 import dev.eoslint.analyzer.config.placeholder.PropertyLookup;
 import dev.eoslint.analyzer.infra.workload.ContainerVariables;
+import dev.eoslint.analyzer.infra.workload.EntryValues;
 import dev.eoslint.analyzer.infra.workload.ImageName;
 import dev.eoslint.analyzer.infra.workload.InstanceCount;
-import dev.eoslint.analyzer.infra.workload.InstanceVariables;
 import dev.eoslint.analyzer.infra.workload.ManifestView;
+import dev.eoslint.analyzer.infra.workload.MountedFile;
+import dev.eoslint.analyzer.infra.workload.Rendering;
 import dev.eoslint.analyzer.infra.workload.Workload;
 import dev.eoslint.analyzer.infra.workload.Workload.Platform;
 import dev.eoslint.analyzer.infra.workload.WorkloadContainer;
@@ -28,12 +31,16 @@ import java.util.stream.Stream;
  * Reads workloads out of Kubernetes manifests.
  *
  * <p>Known are the kinds that keep a number of equal pods running, what scales them
- * (HorizontalPodAutoscaler, the ScaledObject of KEDA, the {@code replicas} of Kustomize), and the
- * Service of Knative. A Job or CronJob ends, and {@code replicas} in resources of other systems,
- * such as those of Strimzi, count something else.
+ * (HorizontalPodAutoscaler, the ScaledObject of KEDA), and the Service of Knative. A Job or CronJob
+ * ends, and {@code replicas} in resources of other systems, such as those of Strimzi, count
+ * something else.
  */
 public final class KubernetesReader {
 
+  /** The section of a generated ConfigMap whose values are the paths of files in the tree. */
+  public static final String GENERATED_FILES = "generatedFiles.";
+
+  private static final String NAME = "metadata.name";
   private static final Set<String> SCALED_KINDS = ApiTables.names("kubernetes-scaled-kinds");
 
   private static final List<String> POD_LABELS =
@@ -46,54 +53,45 @@ public final class KubernetesReader {
           "autoscaling.knative.dev/min-scale",
           "autoscaling.knative.dev/minScale");
 
-  private final Platform platform;
-  private final String scope;
-  private final Optional<String> chart;
-  private final Map<String, Value> sharedVariables;
-  private final ConfigMaps configMaps;
+  private final ConfigurationFiles files;
+  private final Optional<Rendering> rendering;
+  private final Optional<Chart> chart;
+  private final Map<ConfigMap.Reference, List<ConfigMap>> configMaps = new LinkedHashMap<>();
   private final List<ManifestView> manifests = new ArrayList<>();
-  private final List<ManifestView> kustomizations = new ArrayList<>();
+
+  /**
+   * The chart that manifests come from.
+   *
+   * @param variables what its containers may get besides what the templates show
+   */
+  public record Chart(String folder, String name, Map<String, Value> variables) {}
 
   private KubernetesReader(
-      Platform platform,
-      String scope,
-      Optional<String> chart,
-      Map<String, Value> sharedVariables,
-      ConfigMaps configMaps) {
-    this.configMaps = configMaps;
-    this.platform = platform;
-    this.scope = scope;
+      ConfigurationFiles files, Optional<Rendering> rendering, Optional<Chart> chart) {
+    this.files = files;
+    this.rendering = rendering;
     this.chart = chart;
-    this.sharedVariables = sharedVariables;
   }
 
   /** Returns a reader of manifests that stand as they are written. */
   public static KubernetesReader ofManifests(ConfigurationFiles files) {
-    return new KubernetesReader(
-        Platform.KUBERNETES,
-        "",
-        Optional.empty(),
-        Map.of(),
-        new ConfigMaps(files, Optional.empty()));
+    return new KubernetesReader(files, Optional.empty(), Optional.empty());
   }
 
-  /**
-   * Returns a reader of the rendered manifests of a Helm chart.
-   *
-   * @param variables what its containers may get besides what the templates show
-   */
+  /** Returns a reader of what an overlay renders. */
+  public static KubernetesReader ofOverlay(Rendering rendering, ConfigurationFiles files) {
+    return new KubernetesReader(files, Optional.of(rendering), Optional.empty());
+  }
+
+  /** Returns a reader of what a chart renders with one values file. */
   public static KubernetesReader ofChart(
-      String folder,
-      String chartName,
-      Map<String, Value> variables,
-      String valuesFile,
-      ConfigurationFiles files) {
-    return new KubernetesReader(
-        Platform.HELM,
-        folder,
-        Optional.of(chartName),
-        variables,
-        new ConfigMaps(files, Optional.of(valuesFile)));
+      Chart chart, Rendering rendering, ConfigurationFiles files) {
+    return new KubernetesReader(files, Optional.of(rendering), Optional.of(chart));
+  }
+
+  /** Adds a document that is no template. */
+  public void add(ConfigDocument document) {
+    add(ManifestView.of(document, EntryValues.asWritten(PlaceholderSyntax.PROPERTIES)));
   }
 
   /** Adds a document. */
@@ -101,25 +99,58 @@ public final class KubernetesReader {
     switch (document.written("kind").orElse("")) {
       case "List" -> document.items("items").forEach(this::add);
       case "Template" -> document.items("objects").forEach(this::add);
-      case "ConfigMap" -> configMaps.add(document);
+      case ConfigMap.KIND, ConfigMap.SECRET -> {
+        ConfigMap map = new ConfigMap(document);
+        configMaps.computeIfAbsent(map.reference(), first -> new ArrayList<>()).add(map);
+      }
       default -> manifests.add(document);
     }
   }
 
-  /** Adds a document of a {@code kustomization.yaml}. */
-  public void addKustomization(ManifestView document) {
-    kustomizations.add(document);
-    document.items("configMapGenerator").forEach(configMaps::addGenerated);
+  /**
+   * Takes from {@code other} the ConfigMaps and Secrets that it lacks, as a team applies some by
+   * hand.
+   */
+  public void completeFrom(KubernetesReader other) {
+    other.configMaps.forEach(configMaps::putIfAbsent);
+  }
+
+  /** Returns whether any document describes pods. */
+  public boolean hasPods() {
+    return manifests.stream().anyMatch(each -> !each.below("spec.template").entries().isEmpty());
+  }
+
+  /** Returns a container that gets all files and variables of the ConfigMaps and Secrets. */
+  public WorkloadContainer withAllData() {
+    ContainerVariables variables = new ContainerVariables();
+    List<MountedFile> mounted = new ArrayList<>();
+    for (ConfigMap map : configMaps.values().stream().flatMap(List::stream).toList()) {
+      map.data()
+          .forEach(
+              (key, entry) -> {
+                if (EmbeddedFile.isNamed(key)) {
+                  mounted.add(
+                      new MountedFile(
+                          key, "", MountedFile.Access.VOLUME, map.file(key, entry, files)));
+                } else {
+                  map.setVariable(key, entry, variables);
+                }
+              });
+    }
+    return new WorkloadContainer(
+        "",
+        Optional.empty(),
+        Optional.empty(),
+        variables.toMap(),
+        WorkloadContainer.Replaced.NOTHING,
+        Set.of(),
+        mounted,
+        Optional.empty());
   }
 
   /** Returns what all added documents describe, in the order in which they were added. */
   public List<Workload> workloads() {
-    return Stream.concat(
-            manifests.stream().flatMap(this::workloads),
-            kustomizations.stream()
-                .flatMap(kustomization -> kustomization.items("replicas").stream())
-                .flatMap(this::kustomized))
-        .toList();
+    return manifests.stream().flatMap(this::workloads).toList();
   }
 
   private Stream<Workload> workloads(ManifestView manifest) {
@@ -138,23 +169,37 @@ public final class KubernetesReader {
 
   private Stream<Workload> workload(
       ManifestView manifest, String kind, Optional<InstanceCount> instances) {
-    ManifestView pod = manifest.below("spec.template");
-    List<WorkloadContainer> containers =
-        pod.items("spec.containers").stream()
-            .map(container -> container(container, pod, kind))
-            .toList();
-    return part(manifest, "metadata.name", kind, instances, containers, labels(manifest, pod));
+    Rendering own = renderingOf(manifest);
+    ConfigMaps maps = new ConfigMaps(configMaps, manifest, fileOf(manifest));
+    List<WorkloadContainer> containers = containers(manifest, kind, maps);
+    if (maps.alternatives().isEmpty()) {
+      return part(manifest, NAME, kind, instances, containers, own);
+    }
+    List<String> sources = rendering.isPresent() ? List.of(own.source()) : maps.alternatives();
+    return sources.stream()
+        .flatMap(
+            source ->
+                part(
+                    manifest,
+                    NAME,
+                    kind,
+                    instances,
+                    containers(manifest, kind, new ConfigMaps(configMaps, manifest, source)),
+                    rendering.orElse(new Rendering(source))));
+  }
+
+  private Rendering renderingOf(ManifestView manifest) {
+    return rendering.orElseGet(() -> new Rendering(fileOf(manifest)));
+  }
+
+  private static String fileOf(ManifestView manifest) {
+    return manifest.site("kind").map(Site::file).orElse("");
   }
 
   private Stream<Workload> scaler(
       ManifestView manifest, String kind, Optional<InstanceCount> instances) {
-    return part(manifest, "spec.scaleTargetRef.name", kind, instances, List.of(), List.of());
-  }
-
-  private Stream<Workload> kustomized(ManifestView item) {
-    String kind = "Kustomization";
     return part(
-        item, "name", kind, InstanceCount.greatest(item, "count", kind), List.of(), List.of());
+        manifest, "spec.scaleTargetRef.name", kind, instances, List.of(), renderingOf(manifest));
   }
 
   private Stream<Workload> knativeService(ManifestView manifest) {
@@ -177,17 +222,17 @@ public final class KubernetesReader {
       String kind,
       Optional<InstanceCount> instances,
       List<WorkloadContainer> containers,
-      List<String> labels) {
+      Rendering form) {
     Optional<String> name = manifest.written(nameKey);
     Optional<Site> site = manifest.site(nameKey);
     if (name.isEmpty() || site.isEmpty()) {
       return Stream.empty();
     }
-    String displayName = manifest.text(nameKey).or(() -> chart).orElse(name.get());
+    String displayName = manifest.text(nameKey).or(() -> chart.map(Chart::name)).orElse(name.get());
     return Stream.of(
         new Workload(
-            platform,
-            scope,
+            chart.isPresent() ? Platform.HELM : Platform.KUBERNETES,
+            chart.map(Chart::folder).orElse(""),
             name.get(),
             displayName,
             kind,
@@ -195,9 +240,22 @@ public final class KubernetesReader {
             namesOf(manifest, kind),
             instances,
             containers,
-            labels,
-            chart,
-            List.of()));
+            containers.isEmpty() ? List.of() : labels(manifest, manifest.below("spec.template")),
+            chart.map(Chart::name),
+            List.of(),
+            stopsFirst(manifest, kind)
+                && (instances.isPresent() || manifest.entry("spec.replicas").isEmpty()),
+            form));
+  }
+
+  /** Even without a surge, a rolling update starts a pod while the old one is still terminating. */
+  private static boolean stopsFirst(ManifestView manifest, String kind) {
+    return kind.equals("StatefulSet")
+        || manifest
+            .entry("spec.strategy.type")
+            .filter(manifest::isCertain)
+            .flatMap(entry -> manifest.value(entry, PropertyLookup.NONE).textByDefault())
+            .equals(Optional.of("Recreate"));
   }
 
   /** Pods with the name of their node or with a name of their own are told apart by others. */
@@ -220,87 +278,37 @@ public final class KubernetesReader {
     return labels;
   }
 
-  private WorkloadContainer container(ManifestView container, ManifestView pod, String kind) {
-    return new WorkloadContainer(
-        container.text("name").orElse(""),
-        container.value("image").flatMap(ImageName::of),
-        container.value("image").flatMap(ImageName::tagOf),
-        variables(container, PodFields.sharedHostName(pod, kind)),
-        WorkloadContainer.Replaced.in(container, "command", "args"),
-        WorkloadContainer.optionsIn(container, "args"),
-        configMaps.mountedBy(container, pod));
-  }
-
-  private Map<String, List<Value>> variables(ManifestView container, Optional<Value> hostName) {
-    Map<String, List<Value>> found = new LinkedHashMap<>();
-    hostName.ifPresent(name -> found.put(PodFields.HOST_NAME, List.of(name)));
-    for (ManifestView source : container.items("envFrom")) {
-      source
-          .written("configMapRef.name")
-          .ifPresent(name -> found.putAll(configured(name, source.text("prefix").orElse(""))));
-    }
-    ContainerVariables own = new ContainerVariables();
-    sharedVariables.forEach(
-        (name, value) -> {
-          if (!found.containsKey(name)) {
-            own.setPerhaps(name, value);
-          }
-        });
-    container.items("env").forEach(item -> addVariable(item, own));
-    own.addCommand(Stream.of("command", "args").flatMap(container::values).toList());
-
-    found.putAll(own.toMap());
-    return found;
-  }
-
-  private Map<String, List<Value>> configured(String configMap, String prefix) {
-    Map<String, List<Value>> found = new LinkedHashMap<>();
-    for (ConfigMaps.Data data : configMaps.data(configMap)) {
-      Value value = data.view().value(data.entry(), PropertyLookup.NONE);
-      found.computeIfAbsent(prefix + data.key(), key -> new ArrayList<>()).add(value);
-    }
-    return found;
-  }
-
-  private void addVariable(ManifestView item, ContainerVariables variables) {
-    Optional<String> name = item.text("name");
-    if (name.isEmpty()) {
-      return;
-    }
-    Site site = item.entries().get(0).site();
-    Optional<String> field = item.text("valueFrom.fieldRef.fieldPath");
-    if (field.isPresent()) {
-      variables.set(
-          name.get(),
-          PodFields.value(
-              field.get(), name.get(), item.site("valueFrom.fieldRef.fieldPath").orElse(site)));
-    } else if (item.entry("value").isPresent()) {
-      item.entry("value")
-          .ifPresent(entry -> variables.set(name.get(), asPassedOn(entry, variables), item));
-    } else {
-      variables.set(
-          name.get(),
-          referenced(item)
-              .orElseGet(() -> new Value.External(name.get(), Optional.empty(), List.of(site))));
-    }
-  }
-
-  /** Overlays and included templates can define more variables, though hardly HOSTNAME. */
-  private ConfigEntry asPassedOn(ConfigEntry entry, ContainerVariables earlier) {
-    boolean complete = chart.isEmpty() && kustomizations.isEmpty();
-    return entry.withValue(
-        InstanceVariables.inKubernetes(
-            entry.value(),
-            name -> !earlier.isSet(name) && (complete || InstanceUniqueNames.isNameOfPod(name))));
-  }
-
-  /** Returns the value of a key in a ConfigMap of the tree, if overlays do not differ. */
-  private Optional<Value> referenced(ManifestView item) {
-    Optional<String> key = item.text("valueFrom.configMapKeyRef.key");
-    return item.written("valueFrom.configMapKeyRef.name").stream()
-        .flatMap(name -> configMaps.data(name).stream())
-        .filter(data -> key.filter(data.key()::equals).isPresent())
-        .map(data -> data.view().value(data.entry(), PropertyLookup.NONE))
-        .reduce((left, right) -> Value.oneOf(List.of(left, right)));
+  private List<WorkloadContainer> containers(ManifestView manifest, String kind, ConfigMaps maps) {
+    ManifestView pod = manifest.below("spec.template");
+    List<ManifestView> containers = pod.items("spec.containers");
+    PodVariables variables =
+        new PodVariables(
+            maps,
+            chart.map(Chart::variables).orElse(Map.of()),
+            chart.isEmpty() && renderingOf(manifest).unrendered().isEmpty());
+    PodFiles podFiles = new PodFiles(pod, maps, files);
+    // A chart can write its mounts with a helper, which is not rendered.
+    boolean hidesMounts =
+        chart.isPresent()
+            && containers.stream().allMatch(each -> each.items("volumeMounts").isEmpty());
+    return containers.stream()
+        .map(
+            container ->
+                new WorkloadContainer(
+                    container.text("name").orElse(""),
+                    container.value("image").flatMap(ImageName::of),
+                    container.value("image").flatMap(ImageName::tagOf),
+                    variables.of(container, PodFields.sharedHostName(pod, kind)),
+                    WorkloadContainer.Replaced.in(container, "command", "args"),
+                    WorkloadContainer.optionsIn(container, "args"),
+                    Stream.concat(
+                            hidesMounts ? podFiles.inVolumes() : podFiles.mountedBy(container),
+                            Stream.of(manifest.text(NAME), container.text("name"))
+                                .flatMap(Optional::stream)
+                                .distinct()
+                                .flatMap(podFiles::fetchedFor))
+                        .toList(),
+                    container.text("workingDir")))
+        .toList();
   }
 }

@@ -37,10 +37,24 @@ public final class ContainerVariables {
    * virtual machine in it set properties too.
    */
   public void set(String name, ConfigEntry entry, ManifestView view) {
+    setFrom(name, entry, view, lookup());
+  }
+
+  /** Does the same for an entry of a ConfigMap, which cannot name other variables. */
+  public void setAsWritten(String name, ConfigEntry entry, ManifestView view) {
+    setFrom(
+        name,
+        entry.withValue(InstanceVariables.inConfigMap(entry.value())),
+        view,
+        PropertyLookup.NONE);
+  }
+
+  private void setFrom(String name, ConfigEntry entry, ManifestView view, PropertyLookup earlier) {
     if (JAVA_OPTIONS.contains(name)) {
-      addArguments(entry.value(), entry.site());
+      ConfigEntry options = view.rendered(entry);
+      addArguments(options.value(), options.site());
     }
-    Value value = view.value(entry, lookup());
+    Value value = view.value(entry, earlier);
     if (view.isCertain(entry) && !value.hasPart(Value.Unknown.class)) {
       variables.put(name, value);
     } else {
@@ -66,9 +80,14 @@ public final class ContainerVariables {
       return new Value.PerInstance("host name in " + assignment.name(), List.of(site));
     }
     Value value = Placeholders.resolve(assignment.value(), site, PlaceholderSyntax.SHELL, lookup());
-    return value.hasPart(Value.Unknown.class)
-        ? new Value.External(assignment.name(), Optional.empty(), List.of(site))
-        : value;
+    return !value.hasPart(Value.Unknown.class)
+        ? value
+        : new Value.External(assignment.name(), Optional.empty(), List.of(site));
+  }
+
+  /** Adds a place that passes a variable on. */
+  public void seenAt(String name, Site site) {
+    variables.computeIfPresent(name, (same, value) -> value.seenAt(site));
   }
 
   /** Returns whether a variable has been set so far. */

@@ -21,6 +21,11 @@ public interface EntryValues {
    */
   Value value(ConfigEntry entry, PropertyLookup variables);
 
+  /** Returns an entry after rendering, with a placeholder for each unknown part. */
+  default ConfigEntry rendered(ConfigEntry entry) {
+    return entry;
+  }
+
   /** Returns the file that is the value of an entry and is named by its key. */
   default ConfigFile file(ConfigEntry entry, ConfigurationFiles files) {
     return files.embedded(entry.key(), entry);

@@ -56,13 +56,18 @@ public final class ManifestView {
   }
 
   /** Returns whether an entry is surely part of the manifest. */
-  boolean isCertain(ConfigEntry entry) {
+  public boolean isCertain(ConfigEntry entry) {
     return values.presence(entry) == Presence.PRESENT;
   }
 
   /** Returns the value of an entry of this view. */
   public Value value(ConfigEntry entry, PropertyLookup variables) {
     return values.value(entry, variables);
+  }
+
+  /** Returns an entry as it is rendered, with a placeholder for each unknown part. */
+  public ConfigEntry rendered(ConfigEntry entry) {
+    return values.rendered(entry);
   }
 
   /** Returns the file that is the value of an entry and is named by its key. */

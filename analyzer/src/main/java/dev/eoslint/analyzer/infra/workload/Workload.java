@@ -1,5 +1,7 @@
 package dev.eoslint.analyzer.infra.workload;
 
+import dev.eoslint.analyzer.config.ConfigEntry;
+import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.Deployment;
 import dev.eoslint.analyzer.model.Site;
 import java.util.LinkedHashMap;
@@ -8,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -26,6 +29,7 @@ import java.util.stream.Stream;
  * @param labels what else names it, such as labels of its pods
  * @param chart the name of the Helm chart that it is a part of
  * @param build the folders that its image is built from, the most specific first
+ * @param stopsFirst whether an instance has stopped before its successor starts
  */
 public record Workload(
     Platform platform,
@@ -39,7 +43,9 @@ public record Workload(
     List<WorkloadContainer> containers,
     List<String> labels,
     Optional<String> chart,
-    List<String> build) {
+    List<String> build,
+    boolean stopsFirst,
+    Rendering rendering) {
 
   /** The languages of deployment files. */
   public enum Platform {
@@ -65,17 +71,36 @@ public record Workload(
     return containers.stream().flatMap(container -> container.image().stream()).toList();
   }
 
+  /** Returns where the variables and files of its containers are written. */
+  public Stream<Site> settingSites() {
+    return containers.stream()
+        .flatMap(
+            container ->
+                Stream.concat(
+                    container.variables().values().stream()
+                        .flatMap(List::stream)
+                        .flatMap(value -> value.origins().stream()),
+                    container.files().stream()
+                        .flatMap(file -> file.content().entries())
+                        .map(ConfigEntry::site)));
+  }
+
   /** Returns how many instances run at least at some time. */
   public InstanceCount count() {
     return instances.orElseGet(() -> new InstanceCount(1, kind, declaration));
   }
 
-  /**
-   * Returns whether it shows how production runs. One instance in a Compose file may serve a
-   * developer.
-   */
-  public boolean isProof() {
-    return platform != Platform.COMPOSE || count().number() > 1;
+  /** Takes whether its file shows how many instances production runs. */
+  public Deployment asDeployment(Optional<ApplicationModule> module, boolean countsForProduction) {
+    InstanceCount count = count();
+    return new Deployment(
+        displayName,
+        count.kind(),
+        count.site(),
+        count.number(),
+        names,
+        module,
+        countsForProduction && stopsFirst);
   }
 
   /** Returns this workload as one of several that are instances of the same application. */
@@ -92,24 +117,9 @@ public record Workload(
         containers,
         labels,
         chart,
-        build);
-  }
-
-  /** Returns this workload without the variables and files of its containers. */
-  public Workload withoutSettings() {
-    return new Workload(
-        platform,
-        scope,
-        name,
-        displayName,
-        kind,
-        declaration,
-        names,
-        instances,
-        containers.stream().map(WorkloadContainer::withoutSettings).toList(),
-        labels,
-        chart,
-        build);
+        build,
+        stopsFirst,
+        rendering);
   }
 
   /** Returns this workload with what another part says of it. */
@@ -124,16 +134,38 @@ public record Workload(
         main.declaration,
         main.names,
         Stream.concat(instances.stream(), other.instances.stream()).reduce(InstanceCount::greater),
-        mergedContainers(other),
+        mergedContainers(other, WorkloadContainer::merge),
         union(labels, other.labels),
         chart,
-        union(build, other.build));
+        union(build, other.build),
+        main.stopsFirst,
+        main.rendering);
   }
 
-  private List<WorkloadContainer> mergedContainers(Workload other) {
+  /** Returns this workload as a further Compose file changes it, whose values win. */
+  public Workload overriddenBy(Workload other) {
+    return new Workload(
+        platform,
+        scope,
+        name,
+        displayName,
+        kind,
+        other.declaration,
+        names,
+        other.instances.or(this::instances),
+        mergedContainers(other, WorkloadContainer::overriddenBy),
+        labels,
+        chart,
+        build,
+        stopsFirst && other.stopsFirst,
+        new Rendering(other.rendering.source(), Set.of(rendering.source()), List.of()));
+  }
+
+  private List<WorkloadContainer> mergedContainers(
+      Workload other, BinaryOperator<WorkloadContainer> join) {
     Map<String, WorkloadContainer> merged = new LinkedHashMap<>();
     Stream.concat(containers.stream(), other.containers.stream())
-        .forEach(container -> merged.merge(container.name(), container, WorkloadContainer::merge));
+        .forEach(container -> merged.merge(container.name(), container, join));
     return List.copyOf(merged.values());
   }
 

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.infra.workload;
 
 import dev.eoslint.analyzer.model.Value;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +20,8 @@ import java.util.stream.Stream;
  *     that its command line sets. A variable has several values when several files set it
  * @param replaced how much of its image's command it replaces
  * @param options the properties that its arguments name with {@code -D}
- * @param files what its volumes hold. A name has several contents when environments differ
+ * @param files what its volumes hold
+ * @param workingFolder the one that the manifest gives it in place of its image's
  */
 public record WorkloadContainer(
     String name,
@@ -28,7 +30,8 @@ public record WorkloadContainer(
     Map<String, List<Value>> variables,
     Replaced replaced,
     Set<String> options,
-    List<MountedFile> files) {
+    List<MountedFile> files,
+    Optional<String> workingFolder) {
 
   /** The parts of an image's command. To replace the entry point drops the arguments too. */
   public enum Replaced {
@@ -63,8 +66,11 @@ public record WorkloadContainer(
         .collect(Collectors.toSet());
   }
 
-  WorkloadContainer withoutSettings() {
-    return new WorkloadContainer(name, image, tag, Map.of(), replaced, options, List.of());
+  WorkloadContainer overriddenBy(WorkloadContainer other) {
+    Map<String, List<Value>> kept = new HashMap<>(variables);
+    kept.keySet().removeAll(other.variables.keySet());
+    return new WorkloadContainer(name, image, tag, kept, replaced, options, files, workingFolder)
+        .merge(other);
   }
 
   /** Returns this container with what another file says of it. */
@@ -83,6 +89,7 @@ public record WorkloadContainer(
         merged,
         replaced.compareTo(other.replaced) > 0 ? replaced : other.replaced,
         Stream.concat(options.stream(), other.options.stream()).collect(Collectors.toSet()),
-        Stream.concat(files.stream(), other.files.stream()).toList());
+        Stream.concat(files.stream(), other.files.stream()).toList(),
+        workingFolder.or(other::workingFolder));
   }
 }

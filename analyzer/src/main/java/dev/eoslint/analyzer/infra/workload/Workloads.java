@@ -1,16 +1,13 @@
 package dev.eoslint.analyzer.infra.workload;
 
+import dev.eoslint.analyzer.config.Stages;
 import dev.eoslint.analyzer.infra.workload.Workload.Platform;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Collectors;
 
-/** Puts the parts together that speak of the same workload: manifests, overlays, autoscalers. */
+/** Puts the parts together that speak of the same workload: manifests, patches, autoscalers. */
 public final class Workloads {
 
   private final Map<String, Workload> complete = new LinkedHashMap<>();
@@ -30,48 +27,34 @@ public final class Workloads {
     return all;
   }
 
-  /** Plain manifests of one name are the same workload if they run the same images. */
+  /** Two whole manifests of one name are alternatives, while Compose files add to each other. */
   private static String key(Workload workload) {
-    String images =
-        workload.platform() == Platform.KUBERNETES
-            ? workload.images().stream()
-                .map(ImageName::name)
-                .sorted()
-                .collect(Collectors.joining(","))
+    String form =
+        workload.platform() == Platform.KUBERNETES && workload.isComplete()
+            ? workload.declaration() + workload.rendering().source()
             : "";
-    return String.join("\n", workload.platform().name(), workload.scope(), workload.name(), images);
+    return String.join("\n", workload.platform().name(), workload.scope(), workload.name(), form);
   }
 
   private void attach(Workload part) {
-    Optional<String> owner = owner(part);
-    if (owner.isPresent()) {
-      complete.computeIfPresent(owner.get(), (key, workload) -> workload.merge(part));
-    } else {
+    List<Workload> owners = ownersOf(part);
+    if (owners.isEmpty()) {
       incomplete.merge(key(part), part, Workload::merge);
     }
+    owners.forEach(owner -> complete.put(key(owner), owner.merge(part)));
   }
 
-  private Optional<String> owner(Workload part) {
-    Map<String, Workload> inScope = new LinkedHashMap<>();
-    complete.forEach(
-        (key, workload) -> {
-          if (workload.platform() == part.platform() && workload.scope().equals(part.scope())) {
-            inScope.put(key, workload);
-          }
-        });
-    Optional<String> named =
-        inScope.entrySet().stream()
-            .filter(entry -> entry.getValue().name().equals(part.name()))
-            .max(Comparator.comparingInt(entry -> nearness(entry.getValue(), part)))
-            .map(Map.Entry::getKey);
-    boolean onlyOne = part.platform() == Platform.HELM && inScope.size() == 1;
-    return named.or(() -> onlyOne ? inScope.keySet().stream().findFirst() : Optional.empty());
-  }
-
-  /** Returns how many characters the paths of both files have in common. */
-  private static int nearness(Workload left, Workload right) {
-    String one = left.declaration().file();
-    int differing = Arrays.mismatch(one.toCharArray(), right.declaration().file().toCharArray());
-    return differing < 0 ? one.length() : differing;
+  private List<Workload> ownersOf(Workload part) {
+    List<Workload> inScope =
+        complete.values().stream()
+            .filter(each -> each.platform() == part.platform() && each.scope().equals(part.scope()))
+            .toList();
+    if (part.platform() == Platform.HELM && inScope.size() == 1) {
+      return inScope;
+    }
+    return Stages.nearest(
+        inScope.stream().filter(each -> each.name().equals(part.name())).toList(),
+        each -> each.rendering().source(),
+        part.declaration().file());
   }
 }

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 public enum LibraryName {
   // Builds
   BUILD_TOKEN,
+  HELM_RELEASE_VALUE,
   MAVEN_BUILD_VALUE,
   GRADLE_BUILD_VALUE,
 

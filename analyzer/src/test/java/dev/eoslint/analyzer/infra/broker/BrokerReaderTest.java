@@ -343,6 +343,7 @@ final class BrokerReaderTest {
   private static BrokerSide read(TreeOnDisk tree) {
     ConfigurationFiles files = new ConfigurationFiles(tree.sources(), any -> Optional.empty());
     Modules modules = tree.modules();
-    return BrokerReader.read(files, DeploymentReader.read(files, modules).containers(), modules);
+    return BrokerReader.read(
+        files, DeploymentReader.read(files, modules, List.of()).containers(), modules);
   }
 }

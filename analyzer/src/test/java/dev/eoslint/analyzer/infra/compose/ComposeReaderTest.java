@@ -142,7 +142,9 @@ final class ComposeReaderTest {
 
   private List<Deployment> read() {
     return DeploymentReader.read(
-            new ConfigurationFiles(tree.sources(), any -> Optional.empty()), tree.modules())
+            new ConfigurationFiles(tree.sources(), any -> Optional.empty()),
+            tree.modules(),
+            List.of())
         .all();
   }
 

@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.project.Modules;
 import dev.eoslint.analyzer.project.TreeOnDisk;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -198,12 +199,14 @@ final class DeploymentEnvironmentTest {
   }
 
   @Test
-  void whereManifestsDifferNobodyKnows() {
+  void eachManifestKeepsItsOwnValue() {
     manifest("- name: ID\n  value: one");
     tree.with(
         "prod/orders.yaml", manifestText("env:\n            - name: ID\n              value: two"));
 
-    assertThat(variable("ID")).containsInstanceOf(Value.External.class);
+    assertThat(inEachEnvironment("ID"))
+        .map(id -> id.orElseThrow().display())
+        .containsExactly("two", "one");
   }
 
   @Test
@@ -215,7 +218,9 @@ final class DeploymentEnvironmentTest {
             "env:\n            - name: ID\n              valueFrom:\n                fieldRef:\n"
                 + "                  fieldPath: metadata.name"));
 
-    assertThat(variable("ID")).containsInstanceOf(Value.PerInstance.class);
+    assertThat(inEachEnvironment("ID"))
+        .map(id -> id.orElseThrow().hasPart(Value.PerInstance.class))
+        .containsExactly(true, false);
   }
 
   @ParameterizedTest
@@ -277,10 +282,18 @@ final class DeploymentEnvironmentTest {
   }
 
   private Optional<Value> variable(String name) {
+    List<Optional<Value>> all = inEachEnvironment(name);
+    assertThat(all).hasSize(1);
+    return all.get(0);
+  }
+
+  private List<Optional<Value>> inEachEnvironment(String name) {
     Modules modules = tree.modules();
     return DeploymentReader.read(
-            new ConfigurationFiles(tree.sources(), any -> Optional.empty()), modules)
-        .environment()
-        .variable(modules.owning("src/main/java/a/A.java"), name);
+            new ConfigurationFiles(tree.sources(), any -> Optional.empty()), modules, List.of())
+        .combinations()
+        .stream()
+        .map(each -> each.variable(modules.owning("src/main/java/a/A.java"), name))
+        .toList();
   }
 }

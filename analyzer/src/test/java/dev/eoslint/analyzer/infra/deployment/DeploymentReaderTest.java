@@ -42,7 +42,9 @@ final class DeploymentReaderTest {
 
     Deployments deployments =
         DeploymentReader.read(
-            new ConfigurationFiles(tree.sources(), any -> Optional.empty()), tree.modules());
+            new ConfigurationFiles(tree.sources(), any -> Optional.empty()),
+            tree.modules(),
+            List.of());
 
     assertThat(deployments.gaps()).extracting(gap -> gap.site().file()).containsExactly(file);
     assertThat(deployments.withoutGaps(List.of(own, other))).containsExactly(other);

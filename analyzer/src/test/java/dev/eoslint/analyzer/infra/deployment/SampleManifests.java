@@ -56,7 +56,9 @@ final class SampleManifests {
   /** Returns the deployments that the files of a tree describe. */
   static List<Deployment> read(TreeOnDisk tree) {
     return DeploymentReader.read(
-            new ConfigurationFiles(tree.sources(), any -> Optional.empty()), tree.modules())
+            new ConfigurationFiles(tree.sources(), any -> Optional.empty()),
+            tree.modules(),
+            List.of())
         .all();
   }
 

@@ -159,7 +159,9 @@ final class HelmReaderTest {
 
   private List<Deployment> read() {
     return DeploymentReader.read(
-            new ConfigurationFiles(tree.sources(), any -> Optional.empty()), tree.modules())
+            new ConfigurationFiles(tree.sources(), any -> Optional.empty()),
+            tree.modules(),
+            List.of())
         .all();
   }
 

@@ -24,7 +24,7 @@ final class BoardingWriter {
   private static Properties config() {
     Properties config = new Properties();
     config.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, System.getenv("KAFKA_BROKERS"));
-    config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "boarding-writer"); // expect: hardcoded-transactional-id (info)
+    config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "boarding-writer"); // expect: hardcoded-transactional-id
     return config;
   }
 }

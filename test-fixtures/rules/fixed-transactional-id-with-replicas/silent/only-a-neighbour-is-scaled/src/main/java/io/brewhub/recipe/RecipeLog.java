@@ -15,7 +15,7 @@ public class RecipeLog {
   public RecipeLog(String brokers) {
     Map<String, Object> config = new HashMap<>();
     config.put("bootstrap.servers", brokers);
-    config.put("transactional.id", TRANSACTIONAL_ID); // expect: hardcoded-transactional-id (info)
+    config.put("transactional.id", TRANSACTIONAL_ID); // expect: hardcoded-transactional-id
     producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
     producer.initTransactions();
   }

@@ -9,7 +9,7 @@ public final class Producers {
   }
 
   public static KafkaProducer<String, String> forInvoices() {
-    // expect: hardcoded-transactional-id (info)
+    // expect: hardcoded-transactional-id
     return new KafkaProducer<>(Map.of("bootstrap.servers", "kafka:9092", "transactional.id", "invoices"));
   }
 }

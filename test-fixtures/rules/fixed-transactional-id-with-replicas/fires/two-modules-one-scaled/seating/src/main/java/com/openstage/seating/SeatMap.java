@@ -14,7 +14,7 @@ public class SeatMap {
   public SeatMap(String brokers) {
     Properties config = new Properties();
     config.setProperty(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, brokers);
-    config.setProperty("transactional.id", "seat-map"); // expect: hardcoded-transactional-id (info)
+    config.setProperty("transactional.id", "seat-map"); // expect: hardcoded-transactional-id
     producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
     producer.initTransactions();
   }

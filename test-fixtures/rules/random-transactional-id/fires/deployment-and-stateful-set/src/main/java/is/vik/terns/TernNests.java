@@ -16,7 +16,7 @@ public final class TernNests implements AutoCloseable {
     public TernNests() {
         Map<String, Object> config = new HashMap<>();
         config.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, System.getenv("KAFKA_BROKERS"));
-        config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "terns-" + System.getenv("POD_NAME"));
+        config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "terns-" + System.getenv("POD_NAME")); // expect: random-transactional-id (info)
         producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
         producer.initTransactions();
     }

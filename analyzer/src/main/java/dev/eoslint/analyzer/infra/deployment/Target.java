@@ -1,0 +1,34 @@
+package dev.eoslint.analyzer.infra.deployment;
+
+import dev.eoslint.analyzer.infra.workload.Workload;
+import java.util.List;
+
+/**
+ * The inputs of one {@link Environment}.
+ *
+ * @param stage such as {@code prod}; empty if its path names none
+ * @param inProduction whether its workloads show how the application really runs
+ * @param workloads one, or the services of one Compose project. Without {@code inProduction}, all
+ *     that there are
+ * @param stated what the user has named on top of them, later ones winning
+ */
+record Target(
+    String name,
+    String stage,
+    boolean inProduction,
+    List<Workload> workloads,
+    List<StatedFile> stated) {
+
+  /** Returns that of an application whose real deployment is not in the repository. */
+  static Target unseen(List<Workload> forDevelopment) {
+    return new Target("", "", false, forDevelopment, List.of());
+  }
+
+  Target named(String otherName, String otherStage) {
+    return new Target(otherName, otherStage, inProduction, workloads, stated);
+  }
+
+  Target with(List<StatedFile> files) {
+    return new Target(name, stage, inProduction, workloads, files);
+  }
+}

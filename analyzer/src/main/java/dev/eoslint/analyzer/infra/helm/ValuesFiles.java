@@ -1,0 +1,81 @@
+package dev.eoslint.analyzer.infra.helm;
+
+import dev.eoslint.analyzer.config.ConfigFile;
+import dev.eoslint.analyzer.config.ConfigurationFiles;
+import dev.eoslint.analyzer.config.FlatKeys;
+import dev.eoslint.analyzer.config.Stages;
+import dev.eoslint.analyzer.config.spring.SpringEnvironment;
+import dev.eoslint.analyzer.source.Folders;
+import dev.eoslint.analyzer.source.SourceFile;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Tells which chart a file holds values for. Helm takes a file of any name, in any folder. */
+final class ValuesFiles {
+  private static final Pattern USED_KEY = Pattern.compile("\\.Values\\.(\\w+)");
+
+  /** The chart's own parts, and values that only try it out. */
+  private static final Set<String> OTHER_FOLDERS =
+      Set.of("templates", "crds", "files", "ci", "test", "tests", "examples");
+
+  private final ConfigurationFiles files;
+  private final List<HelmChart> charts;
+  private final Map<HelmChart, Set<String>> keys = new HashMap<>();
+
+  ValuesFiles(ConfigurationFiles files, List<HelmChart> charts) {
+    this.files = files;
+    this.charts = charts;
+  }
+
+  /** Takes the chart in whose folder the file lies, if there is one. */
+  Optional<HelmChart> chartOf(SourceFile file, Optional<HelmChart> around) {
+    String path =
+        around.map(chart -> Folders.inside(chart.folder(), file.path())).orElse(file.path());
+    if (path.equals("Chart.yaml")
+        || around.flatMap(HelmChart::values).equals(Optional.of(file))
+        || SpringEnvironment.reads(file.name())
+        || Stream.of(path.split("/")).anyMatch(OTHER_FOLDERS::contains)) {
+      return Optional.empty();
+    }
+    boolean calledValues = Stages.wordsOf(path.toLowerCase(Locale.ROOT)).contains("values");
+    if (around.isPresent()) {
+      return around.filter(chart -> calledValues || fits(file, chart));
+    } else if (!calledValues && !Stages.isStage(path)) {
+      return Optional.empty();
+    }
+    List<HelmChart> fitting = charts.stream().filter(chart -> fits(file, chart)).toList();
+    List<HelmChart> named = fitting.stream().filter(chart -> path.contains(chart.name())).toList();
+    List<HelmChart> nearest =
+        Stages.nearest(named.isEmpty() ? fitting : named, HelmChart::folder, path);
+    return nearest.size() == 1 ? Optional.of(nearest.get(0)) : Optional.empty();
+  }
+
+  /** The values of another chart, such as the database's, have keys that this one does not know. */
+  private boolean fits(SourceFile file, HelmChart chart) {
+    List<String> own = keysIn(file).toList();
+    return !own.isEmpty() && keys.computeIfAbsent(chart, this::keysOf).containsAll(own);
+  }
+
+  private Set<String> keysOf(HelmChart chart) {
+    return Stream.concat(
+            chart.values().stream().flatMap(this::keysIn),
+            chart.templates().stream()
+                .flatMap(template -> USED_KEY.matcher(files.text(template).content()).results())
+                .map(use -> use.group(1)))
+        .collect(Collectors.toSet());
+  }
+
+  private Stream<String> keysIn(SourceFile file) {
+    return files.read(file).stream()
+        .flatMap(ConfigFile::entries)
+        .map(entry -> FlatKeys.firstName(entry.key()))
+        .distinct();
+  }
+}

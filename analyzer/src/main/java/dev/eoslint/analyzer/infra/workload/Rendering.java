@@ -1,0 +1,26 @@
+package dev.eoslint.analyzer.infra.workload;
+
+import dev.eoslint.analyzer.model.Site;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What gives a workload one of its forms.
+ *
+ * @param source the overlay or values file, or else the manifest
+ * @param bases the files that it builds on
+ * @param unrendered the instructions that were left out, and that may change any setting
+ */
+public record Rendering(String source, Set<String> bases, List<Site> unrendered) {
+
+  /** Copies the collections. */
+  public Rendering {
+    bases = Set.copyOf(bases);
+    unrendered = List.copyOf(unrendered);
+  }
+
+  /** Creates that of a file which stands as it is written. */
+  public Rendering(String source) {
+    this(source, Set.of(), List.of());
+  }
+}
