@@ -28,7 +28,7 @@ final class SettingsOptions {
       Usage.option(
           "configuration",
           "FILE",
-          "Settings that the applications get in production, also from outside the project. FOLDER=FILE is for those in one folder, and FILE#KEY is a part of the file. Repeatable.");
+          "Settings that the applications get in production, also from outside the project. ENV:FILE is for one environment, FOLDER=FILE for the applications in one folder, and FILE#KEY is a part of the file. Repeatable.");
   private static final Option FAIL_ON =
       Usage.option(
           "fail-on",

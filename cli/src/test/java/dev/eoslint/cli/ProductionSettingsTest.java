@@ -173,11 +173,47 @@ final class ProductionSettingsTest {
   }
 
   @Test
-  void fileThatIsNamedWithoutItsPartStaysAGap() throws IOException {
+  void wholeConfigMapCanBeNamed() throws IOException {
     project.write("k8s/map.yaml", CONFIG_MAP + expand("  application.yml: |~    KEY: true"));
     project.write(".eoslint.yml", "configuration: [k8s/map.yaml]");
 
-    assertThat(project.run("--show-gaps").toString()).contains("k8s/map.yaml:4:3", "FILE#KEY");
+    assertThat(project.findings(GATE)).containsExactly("k8s/map.yaml" + AUTO_COMMITS);
+  }
+
+  @Test
+  void fileThatGivesNoneOfItsKafkaSettingsIsAnError() throws IOException {
+    project.write("ops/release.yaml", expand("values: {app: {KEY: true}}"));
+    project.write(".eoslint.yml", "configuration: [ops/release.yaml]");
+
+    Call.Outcome outcome = project.run();
+
+    assertThat(outcome.exitCode()).isEqualTo(2);
+    assertThat(outcome.err()).contains(".eoslint.yml:1:17", "ops/release.yaml", "FILE#KEY");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+      search-locations=classpath:/b,classpath:/a; b/rentals.yml; a/application.yml
+      search-locations=classpath:/a,classpath:/a/{profile}; a/rentals.yml; a/prod/rentals.yml
+      """)
+  void laterLocationOfAConfigServerWins(String locations, String earlier, String later)
+      throws IOException {
+    String resources = "backend/server/src/main/resources/";
+    SharedLibraryProject.addService(project, "server");
+    project.write(
+        "backend/server" + PROPERTIES,
+        "spring.profiles.active=native\nspring.cloud.config.server.native." + locations);
+    project.write(
+        RENTALS + PROPERTIES,
+        project.read(RENTALS + PROPERTIES)
+            + "spring.application.name=rentals\nspring.config.import=configserver:");
+    project.write(resources + earlier, KEY + ": false");
+    project.write(resources + later, KEY + ": true");
+
+    assertThat(project.findings(GATE, RENTALS)).containsExactly(resources + later + AUTO_COMMITS);
   }
 
   @Test

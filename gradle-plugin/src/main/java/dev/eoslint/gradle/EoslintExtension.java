@@ -12,7 +12,9 @@ public interface EoslintExtension {
   /** The settings file, instead of the one in the root. */
   RegularFileProperty getConfig();
 
-  /** The settings that applications get in production, each as {@code [FOLDER=]FILE[#KEY]}. */
+  /**
+   * The settings that applications get in production, each as {@code [ENV:][FOLDER=]FILE[#KEY]}.
+   */
   ListProperty<String> getConfiguration();
 
   /** Patterns of what not to read, in addition to those of the settings file. */

@@ -63,8 +63,8 @@ public abstract class AnalysisMojo extends AbstractMojo {
   private @Nullable String config;
 
   /**
-   * The settings that applications get in production, each as <code>[FOLDER=]FILE[#KEY]</code>,
-   * over those that the settings file names. A file may lie outside the project.
+   * The settings that applications get in production, each as <code>[ENV:][FOLDER=]FILE[#KEY]
+   * </code>, over those that the settings file names. A file may lie outside the project.
    *
    * @since 0.1.0
    */

@@ -22,6 +22,7 @@ import dev.eoslint.analyzer.dialect.spi.TextParser;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
+import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.ConsumerLoop;
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.source.path.DirectFileAccess;
@@ -267,6 +268,28 @@ final class ArchitectureTest {
                         .getName()
                         .equals(DIALECT + ".effect.idempotency.Judgement")))
         .check(PRODUCT);
+  }
+
+  /** The listed classes ask where and how a key is written, and not what a client gets. */
+  @Test
+  void valuesOfSettingsComeFromTheResolver() {
+    assertThat(
+            PRODUCT
+                .get(ClientConfig.class)
+                .getMethod("lastSetting", String.class)
+                .getAccessesToSelf()
+                .stream()
+                .map(JavaAccess::getOriginOwner)
+                .filter(
+                    resideInAnyPackage(
+                        withSubpackages(RULES), withSubpackages(VERDICT), withSubpackages(LINT)))
+                .map(JavaClass::getSimpleName))
+        .containsOnly(
+            "ListenerProblems",
+            "NewerReleases",
+            "ProfileSettings",
+            "SettingFix",
+            "StreamsGuaranteeValueRemoved");
   }
 
   @Test

@@ -109,6 +109,20 @@ final class GuideExamplesTest {
   }
 
   @Test
+  void theFixInStagingDoesNotCoverProduction() throws Exception {
+    writeService("mistakes.md");
+    writeService("environments.md");
+
+    assertThat(lint().findings())
+        .singleElement()
+        .satisfies(
+            finding -> {
+              assertThat(finding.site()).hasToString("chart/values.yaml:1:1");
+              assertThat(finding.why()).endsWith("This applies to the environment 'prod'.");
+            });
+  }
+
+  @Test
   void aDescribedClientIsStillReportedForARandomKey() throws Exception {
     writeService("mistakes.md");
     Files.writeString(root.resolve(".eoslint.yml"), String.join("", settingsExamples()));

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /**
  * The production settings that a command line or a build names, each as {@code
- * [NAME:][FOLDER=]FILE[#KEY]}. Unlike those in a settings file, they may lie outside the root or in
+ * [ENV:][FOLDER=]FILE[#KEY]}. Unlike those in a settings file, they may lie outside the root or in
  * an ignored folder.
  *
  * @param start the folder that paths are tried from first. One in a parent POM is meant from

@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.model.SettingResolver;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.model.guarantee.PipelineVerdict;
@@ -106,7 +107,7 @@ record CoverageSurvey(SourceTree sources, Predicate<String> reported) {
   private static boolean isPartlyKnown(ClientConfig config) {
     return !config.complete()
         || GUARANTEE_KEYS.stream()
-            .flatMap(key -> config.lastSetting(key).stream())
+            .flatMap(key -> SettingResolver.possible(config, key).stream())
             .anyMatch(
                 setting ->
                     setting.conditional()

@@ -145,7 +145,7 @@ final class LintRun {
                 demand));
     progress.checkCancelled();
     redaction = new Redaction(SecretSearch.of(read.application(), sources));
-    Neighborhood neighborhood = neighborhood(project, read.application());
+    Neighborhood neighborhood = neighborhood(project, read);
     KafkaApplication amongPeers = read.application().withPeers(neighborhood.peers());
     List<DeployedModel> deployed =
         read.deployed().stream().map(each -> each.withPeers(amongPeers.peers())).toList();
@@ -258,19 +258,26 @@ final class LintRun {
             units::applicationsWith));
   }
 
-  private Neighborhood neighborhood(Project project, KafkaApplication application) {
+  private Neighborhood neighborhood(Project project, ReadApplication read) {
     Map<String, String> projects = project.buildFiles().ids();
     UnaryOperator<String> mask = redaction::of;
     return new Neighborhood(
         Optional.ofNullable(projects.get(selection.home())).map(mask),
-        () -> ServiceSurvey.of(application, mask, this::fromHome, selection::contains),
+        () ->
+            ServiceSurvey.of(
+                read.application(), read.deployed(), mask, this::fromHome, selection::contains),
         peerFiles,
         () ->
             new OwnMap(
                 project.sources(),
                 request.home().normalize(),
                 projects,
-                ServiceSurvey.of(application, mask, UnaryOperator.identity(), file -> true)));
+                ServiceSurvey.of(
+                    read.application(),
+                    read.deployed(),
+                    mask,
+                    UnaryOperator.identity(),
+                    file -> true)));
   }
 
   /** Returns the result of this run without the secrets that it has met. */

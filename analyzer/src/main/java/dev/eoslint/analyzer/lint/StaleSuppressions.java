@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.lint;
 import dev.eoslint.analyzer.lint.suppression.RuleName;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Setting;
+import dev.eoslint.analyzer.model.SettingResolver;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.SourceTree;
@@ -46,8 +47,7 @@ record StaleSuppressions(KafkaApplication application, SourceTree sources) {
   private boolean buildsItsIds(String file) {
     List<Setting> ids =
         application.clients().stream()
-            .flatMap(client -> client.configs().stream())
-            .flatMap(config -> config.lastSetting("transactional.id").stream())
+            .flatMap(client -> SettingResolver.possible(client, "transactional.id"))
             .filter(it -> it.site().file().equals(file))
             .toList();
     return !ids.isEmpty()

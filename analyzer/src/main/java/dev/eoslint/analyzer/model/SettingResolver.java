@@ -72,7 +72,9 @@ public record SettingResolver(KafkaApplication application) {
       ClientConfig config, String key, Site creation, Supplier<Optional<String>> ofKafka) {
     Optional<Setting> last = config.lastSetting(key);
     if (last.isPresent()) {
-      return resolve(config, last.get());
+      Setting setting = last.get();
+      return new Candidate(
+          config, last, textOf(setting), setting.site(), doubtsOf(setting), Optional.empty());
     }
     Set<Doubt> doubts =
         config.complete()
@@ -88,31 +90,43 @@ public record SettingResolver(KafkaApplication application) {
         Optional.empty());
   }
 
-  private static Candidate resolve(ClientConfig config, Setting setting) {
+  /** Returns the text of a setting if none of its doubts comes true. */
+  public static Optional<String> textOf(Setting setting) {
+    return (setting.value() instanceof Value.External variable
+            ? variable.textByDefault().or(variable::example)
+            : setting.value().text())
+        .map(String::strip);
+  }
+
+  /** Returns what keeps a setting from giving its key one proven text. */
+  public static Set<Doubt> doubtsOf(Setting setting) {
     Set<Doubt> doubts = EnumSet.noneOf(Doubt.class);
     if (setting.overridable()) {
       doubts.add(Doubt.OVERRIDABLE);
     } else if (setting.conditional()) {
       doubts.add(Doubt.CONDITION);
     }
-    Optional<String> text = setting.value().text();
-    if (setting.value() instanceof Value.External variable) {
-      text = variable.textByDefault().or(variable::example);
-      text.ifPresent(
-          any ->
-              doubts.add(
-                  variable.textByDefault().isPresent() ? Doubt.VARIABLE_DEFAULT : Doubt.EXAMPLE));
-    }
-    if (text.isEmpty()) {
+    if (textOf(setting).isEmpty()) {
       doubts.add(Doubt.UNKNOWN_VALUE);
+    } else if (setting.value() instanceof Value.External variable) {
+      doubts.add(variable.textByDefault().isPresent() ? Doubt.VARIABLE_DEFAULT : Doubt.EXAMPLE);
     }
-    return new Candidate(
-        config,
-        Optional.of(setting),
-        text.map(String::strip),
-        setting.site(),
-        doubts,
-        Optional.empty());
+    return doubts;
+  }
+
+  /** Returns the setting that decides a key on all paths, whatever is known of its value. */
+  public static Optional<Setting> certain(ClientConfig config, String key) {
+    return possible(config, key).filter(setting -> !setting.conditional());
+  }
+
+  /** Returns the setting that decides a key on at least one path. */
+  public static Optional<Setting> possible(ClientConfig config, String key) {
+    return config.lastSetting(key);
+  }
+
+  /** Returns those of all profiles of a client. */
+  public static Stream<Setting> possible(Client client, String key) {
+    return client.configs().stream().flatMap(config -> possible(config, key).stream());
   }
 
   /**

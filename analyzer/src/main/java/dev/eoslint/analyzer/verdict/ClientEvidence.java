@@ -67,10 +67,6 @@ record ClientEvidence(Flow flow, Surroundings surroundings) {
                         "Production activates the profile '%s'.".formatted(profiles))));
   }
 
-  private static Stream<Setting> settings(Client client, String key) {
-    return client.configs().stream().flatMap(config -> config.lastSetting(key).stream());
-  }
-
   /** Returns what bears on everything that the flow does with its records. */
   Grounds ofInput() {
     return flow.consumer()
@@ -83,7 +79,7 @@ record ClientEvidence(Flow flow, Surroundings surroundings) {
   /** The code of a client's interceptors is not run. */
   static Grounds interceptors(Client client) {
     return Grounds.all(
-        settings(client, "interceptor.classes")
+        SettingResolver.possible(client, "interceptor.classes")
             .filter(setting -> setting.value().text().filter(String::isBlank).isEmpty())
             .map(
                 setting ->
@@ -107,7 +103,7 @@ record ClientEvidence(Flow flow, Surroundings surroundings) {
           .reportedBy("group-id-missing");
     }
     return Grounds.all(
-        settings(consumer, "group.id")
+        SettingResolver.possible(consumer, "group.id")
             .filter(group -> group.value().hasPart(Value.Random.class))
             .map(
                 group ->
@@ -295,8 +291,9 @@ record ClientEvidence(Flow flow, Surroundings surroundings) {
   }
 
   private Grounds cluster(Producer producer) {
-    List<Setting> inputs = flow.consumer().stream().flatMap(it -> settings(it, SERVERS)).toList();
-    for (Setting output : settings(producer, SERVERS).toList()) {
+    List<Setting> inputs =
+        flow.consumer().stream().flatMap(it -> SettingResolver.possible(it, SERVERS)).toList();
+    for (Setting output : SettingResolver.possible(producer, SERVERS).toList()) {
       if (!inputs.isEmpty()
           && inputs.stream().noneMatch(input -> shareServer(input.value(), output.value()))) {
         return Grounds.open(

@@ -5,12 +5,14 @@ import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.Claim;
 import dev.eoslint.analyzer.model.Client;
 import dev.eoslint.analyzer.model.Consumer;
+import dev.eoslint.analyzer.model.DeployedModel;
 import dev.eoslint.analyzer.model.Environments;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.Servers;
 import dev.eoslint.analyzer.model.Service;
+import dev.eoslint.analyzer.model.SettingResolver;
 import dev.eoslint.analyzer.model.SettingValue;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.StreamsApplication;
@@ -61,18 +63,23 @@ public final class ServiceSurvey {
   /**
    * Returns the modules that have clients, in the order of their folders.
    *
+   * @param deployed its environments, each of which can give a pipeline other topics
    * @param mask removes credentials from a text
    * @param folder gives what ids call the folder of a module
    * @param reported whether the run reports on a file
    */
   public static List<Service> of(
       KafkaApplication application,
+      List<DeployedModel> deployed,
       UnaryOperator<String> mask,
       UnaryOperator<String> folder,
       Predicate<String> reported) {
     ServiceSurvey survey = new ServiceSurvey(application, mask);
     survey.addWrites();
-    survey.addReads(NamedPipeline.of(application.flows(), mask, folder));
+    survey.addReads(
+        deployed.stream()
+            .flatMap(each -> NamedPipeline.of(each.application().flows(), mask, folder).stream())
+            .toList());
     application.producers().forEach(survey::addIds);
     return survey.drafts.entrySet().stream()
         .map(each -> survey.service(each.getKey(), each.getValue(), folder, reported))
@@ -270,7 +277,7 @@ public final class ServiceSurvey {
 
   private String text(Client client, String key) {
     return Environments.inProduction(client, key).stream()
-        .flatMap(config -> config.lastSetting(key).stream())
+        .flatMap(config -> SettingResolver.possible(config, key).stream())
         .map(setting -> mask.apply(setting.value().display()))
         .distinct()
         .sorted()
@@ -282,8 +289,7 @@ public final class ServiceSurvey {
     return client
         .filter(
             each ->
-                each.configs().stream()
-                    .flatMap(config -> config.lastSetting("bootstrap.servers").stream())
+                SettingResolver.possible(each, "bootstrap.servers")
                     .map(setting -> setting.value().display())
                     .allMatch(text -> mask.apply(text).equals(text)))
         .map(Servers::of)

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.model.Effective;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.Setting;
+import dev.eoslint.analyzer.model.SettingResolver;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.rules.setting.Keys;
@@ -77,8 +78,7 @@ final class Clients {
     Stream<Time> ofProducers =
         application.producers().stream()
             .filter(producer -> cluster.serves(producer.module()))
-            .flatMap(producer -> producer.configs().stream())
-            .flatMap(config -> config.lastSetting(key).stream())
+            .flatMap(producer -> SettingResolver.possible(producer, key))
             .flatMap(setting -> time(setting, "a producer").stream());
     return Stream.concat(ofProducers, StreamsTimes.set(cluster, application, key))
         .max(Comparator.comparingLong(Time::milliseconds));

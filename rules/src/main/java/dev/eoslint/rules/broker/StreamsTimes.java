@@ -3,6 +3,7 @@ package dev.eoslint.rules.broker;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.model.BrokerCluster;
 import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.model.SettingResolver;
 import dev.eoslint.rules.setting.ConfiguredClient;
 import dev.eoslint.rules.setting.Keys;
 import dev.eoslint.rules.setting.ProcessingGuarantee;
@@ -57,7 +58,8 @@ final class StreamsTimes {
   }
 
   private static Optional<Clients.Time> set(ConfiguredClient producer, String key) {
-    return producer.config().lastSetting(key).flatMap(setting -> Clients.time(setting, WHOSE));
+    return SettingResolver.possible(producer.config(), key)
+        .flatMap(setting -> Clients.time(setting, WHOSE));
   }
 
   private static Stream<ConfiguredClient> producers(

@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.Setting;
+import dev.eoslint.analyzer.model.SettingResolver;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.StreamsApplication;
 import dev.eoslint.analyzer.model.TopologyOutput;
@@ -122,8 +123,7 @@ final class TransactionalTopics {
 
   /** Without servers, Spring Boot takes those on its own machine, and Kafka makes no client. */
   private static boolean reachesCluster(ClientConfig config, Framework framework) {
-    return config
-        .lastSetting(Keys.BOOTSTRAP_SERVERS)
+    return SettingResolver.possible(config, Keys.BOOTSTRAP_SERVERS)
         .map(Setting::value)
         .map(servers -> !LocalServers.isOne(servers))
         .orElse(!framework.defaultsToLocalBroker());

@@ -3,6 +3,7 @@ package dev.eoslint.rules.checkpoint;
 import dev.eoslint.analyzer.model.CheckpointedJob;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Setting;
+import dev.eoslint.analyzer.model.SettingResolver;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
@@ -50,7 +51,7 @@ public final class TransactionExpiresBeforeCheckpoint implements Rule {
 
   private static Optional<Problem> judge(CheckpointedJob job, CheckpointedJob.Sink sink) {
     Optional<Stated> stated =
-        sink.config().lastSetting(Keys.TRANSACTION_TIMEOUT).flatMap(Stated::of);
+        SettingResolver.possible(sink.config(), Keys.TRANSACTION_TIMEOUT).flatMap(Stated::of);
     long timeout = stated.map(each -> each.number().orElse(0)).orElse(0L);
     Optional<Setting> checkpoints = Intervals.enabling(job);
     long interval = checkpoints.flatMap(Intervals::milliseconds).orElse(0L);

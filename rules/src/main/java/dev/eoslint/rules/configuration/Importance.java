@@ -3,6 +3,7 @@ package dev.eoslint.rules.configuration;
 import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.Environments;
 import dev.eoslint.analyzer.model.Setting;
+import dev.eoslint.analyzer.model.SettingResolver;
 import dev.eoslint.analyzer.model.SideWork;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
@@ -39,7 +40,7 @@ final class Importance {
     String file = producer.creation().file();
     names.add(file.substring(file.lastIndexOf('/') + 1));
     Stream.of(Keys.CLIENT_ID, Keys.APPLICATION_ID)
-        .flatMap(key -> producer.config().lastSetting(key).stream())
+        .flatMap(key -> SettingResolver.possible(producer.config(), key).stream())
         .map(Setting::value)
         .map(Value::display)
         .forEach(names::add);

@@ -3,6 +3,7 @@ package dev.eoslint.rules.configuration;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Setting;
+import dev.eoslint.analyzer.model.SettingResolver;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
@@ -58,10 +59,7 @@ public final class TwoPhaseCommitFlagWithoutEffect implements Rule {
 
   /** Clients without the key have nothing against the timeout. */
   private static Optional<Setting> timeout(ConfiguredClient producer) {
-    return producer
-        .config()
-        .lastSetting(Keys.TRANSACTION_TIMEOUT)
-        .filter(timeout -> !timeout.conditional())
+    return SettingResolver.certain(producer.config(), Keys.TRANSACTION_TIMEOUT)
         .filter(timeout -> producer.version().isMinorOrLater(FIRST_WITH_KEY));
   }
 

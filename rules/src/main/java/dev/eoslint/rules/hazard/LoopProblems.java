@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.model.ConsumerLoop;
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.HarmContext;
 import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.model.SettingResolver;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.rules.setting.AutoCommit;
@@ -74,7 +75,7 @@ final class LoopProblems {
   /** Returns whether each poll gives one record at most, or may do so. */
   private static boolean mayPollSingleRecords(Consumer consumer) {
     return consumer.configs().stream()
-        .map(config -> config.lastSetting(Keys.MAX_POLL_RECORDS))
+        .map(config -> SettingResolver.possible(config, Keys.MAX_POLL_RECORDS))
         .flatMap(Optional::stream)
         .anyMatch(setting -> setting.value().text().filter(text -> !text.equals("1")).isEmpty());
   }

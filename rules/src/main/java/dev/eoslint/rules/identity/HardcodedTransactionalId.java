@@ -43,7 +43,7 @@ public final class HardcodedTransactionalId implements Rule {
         .filter(
             each ->
                 each.producer().configs().stream()
-                    .allMatch(config -> config.lastSetting("config.providers").isEmpty()))
+                    .allMatch(config -> !config.mentions("config.providers")))
         .map(
             each ->
                 Problem.at(

@@ -11,6 +11,7 @@ import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.Provenance;
 import dev.eoslint.analyzer.model.Service;
 import dev.eoslint.analyzer.model.Setting;
+import dev.eoslint.analyzer.model.SettingResolver;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionalIdentity;
 import dev.eoslint.rules.setting.Keys;
@@ -94,7 +95,7 @@ final class Identities {
     private boolean isUsedInProduction() {
       return configsWith(identity).findAny().isEmpty()
           || Environments.inProduction(producer, Keys.TRANSACTIONAL_ID).stream()
-              .flatMap(config -> config.lastSetting(Keys.TRANSACTIONAL_ID).stream())
+              .flatMap(config -> SettingResolver.possible(config, Keys.TRANSACTIONAL_ID).stream())
               .anyMatch(
                   setting ->
                       setting.site().equals(identity.site())
@@ -139,8 +140,7 @@ final class Identities {
       return producer.configs().stream()
           .filter(
               config ->
-                  config
-                      .lastSetting(Keys.TRANSACTIONAL_ID)
+                  SettingResolver.possible(config, Keys.TRANSACTIONAL_ID)
                       .map(Setting::site)
                       .filter(id.site()::equals)
                       .isPresent());

@@ -2,6 +2,7 @@ package dev.eoslint.rules.identity;
 
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Producer;
+import dev.eoslint.analyzer.model.SettingResolver;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.FixIntent;
 import dev.eoslint.analyzer.rule.Problem;
@@ -88,8 +89,7 @@ final class PerInstanceId {
     Site id = identified.identity().assignment();
     return application.consumers().stream()
         .filter(consumer -> consumer.module().equals(identified.module()))
-        .flatMap(consumer -> consumer.configs().stream())
-        .flatMap(config -> config.lastSetting(Keys.GROUP_ID).stream())
+        .flatMap(consumer -> SettingResolver.possible(consumer, Keys.GROUP_ID))
         .map(group -> group.value().origins())
         .anyMatch(
             origins ->
@@ -99,8 +99,7 @@ final class PerInstanceId {
 
   /** A suffix in the code would turn transactions on in that profile. */
   private static boolean isBlankInSomeProfile(Producer producer) {
-    return producer.configs().stream()
-        .flatMap(config -> config.lastSetting(Keys.TRANSACTIONAL_ID).stream())
+    return SettingResolver.possible(producer, Keys.TRANSACTIONAL_ID)
         .anyMatch(id -> id.value().textByDefault().filter(String::isBlank).isPresent());
   }
 

@@ -1,12 +1,12 @@
 package dev.eoslint.rules.identity;
 
 import dev.eoslint.analyzer.kafka.KafkaVersion;
-import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Consumer;
 import dev.eoslint.analyzer.model.Copies;
 import dev.eoslint.analyzer.model.Deployment;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Setting;
+import dev.eoslint.analyzer.model.SettingResolver;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
@@ -69,10 +69,7 @@ public final class StaticMemberIdShared implements Rule {
   }
 
   private static List<Setting> ids(Consumer consumer) {
-    return consumer.configs().stream()
-        .flatMap((ClientConfig config) -> config.lastSetting(Keys.GROUP_INSTANCE_ID).stream())
-        .distinct()
-        .toList();
+    return SettingResolver.possible(consumer, Keys.GROUP_INSTANCE_ID).distinct().toList();
   }
 
   /** A configuration in which a profile sets the id anew says nothing about other profiles. */

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.Copies;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.Proof;
+import dev.eoslint.analyzer.model.SettingResolver;
 import dev.eoslint.rules.identity.Identities.Identified;
 import dev.eoslint.rules.identity.Identities.Shared;
 import dev.eoslint.rules.setting.Keys;
@@ -121,10 +122,7 @@ final class TwinProducers {
   }
 
   private static Optional<String> servers(Producer producer) {
-    return producer
-        .configs()
-        .get(0)
-        .lastSetting(Keys.BOOTSTRAP_SERVERS)
+    return SettingResolver.possible(producer.configs().get(0), Keys.BOOTSTRAP_SERVERS)
         .flatMap(setting -> setting.value().text());
   }
 }

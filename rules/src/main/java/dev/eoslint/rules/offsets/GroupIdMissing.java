@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.GroupCall;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Setting;
+import dev.eoslint.analyzer.model.SettingResolver;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Needs;
@@ -67,8 +68,7 @@ public final class GroupIdMissing implements Rule {
         .forEach(problems::add);
     application.pipelines().stream()
         .filter(pipeline -> pipeline.transaction().isPresent())
-        .flatMap(pipeline -> pipeline.consumer().configs().stream())
-        .flatMap(config -> config.lastSetting(Keys.GROUP_ID).stream())
+        .flatMap(pipeline -> SettingResolver.possible(pipeline.consumer(), Keys.GROUP_ID))
         .filter(group -> !group.conditional() && group.value().hasPart(Value.Random.class))
         .distinct()
         .map(GroupIdMissing::random)
@@ -142,8 +142,7 @@ public final class GroupIdMissing implements Rule {
     boolean shown = application.versions().shownAt(consumer.creation()).isPresent();
     boolean rejected =
         application.versions().at(consumer.creation()).isMinorOrLater(FIRST_TO_REJECT_BLANK);
-    return config
-        .lastSetting(Keys.GROUP_ID)
+    return SettingResolver.possible(config, Keys.GROUP_ID)
         .filter(setting -> rejected && !setting.conditional())
         .filter(setting -> setting.value().text().filter(String::isBlank).isPresent())
         .map(setting -> blank(setting, consumer))

@@ -1,6 +1,7 @@
 package dev.eoslint.rules.offsets;
 
 import dev.eoslint.analyzer.model.Setting;
+import dev.eoslint.analyzer.model.SettingResolver;
 import dev.eoslint.analyzer.model.TransactionalOffsets;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.rule.Change;
@@ -29,7 +30,7 @@ final class GroupMetadataFix {
     List<Optional<Value>> own =
         offsets.polled().stream()
             .flatMap(consumer -> consumer.configs().stream())
-            .map(config -> config.lastSetting(Keys.GROUP_ID).map(Setting::value))
+            .map(config -> SettingResolver.possible(config, Keys.GROUP_ID).map(Setting::value))
             .toList();
     if (!own.isEmpty()
         && own.stream().allMatch(id -> id.filter(it -> isSame(it, group)).isPresent())) {

@@ -3,6 +3,7 @@ package dev.eoslint.rules.offsets;
 import dev.eoslint.analyzer.model.Consumer;
 import dev.eoslint.analyzer.model.GroupReference;
 import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.model.SettingResolver;
 import dev.eoslint.analyzer.model.TransactionalOffsets;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Needs;
@@ -61,9 +62,7 @@ public final class OffsetsForForeignGroup implements Rule {
         consumer.configs().stream()
             .map(
                 config ->
-                    config
-                        .lastSetting(Keys.GROUP_ID)
-                        .filter(setting -> !setting.conditional())
+                    SettingResolver.certain(config, Keys.GROUP_ID)
                         .flatMap(setting -> setting.value().text()))
             .collect(Collectors.toSet());
     return groups.size() == 1 ? groups.iterator().next() : Optional.empty();

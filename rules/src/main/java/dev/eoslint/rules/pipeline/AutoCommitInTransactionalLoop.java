@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.model.Consumer;
 import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Pipeline;
+import dev.eoslint.analyzer.model.SettingResolver;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.rule.Confidence;
@@ -83,9 +84,7 @@ public final class AutoCommitInTransactionalLoop implements Rule {
    * Without a group the default is false. A consumer that subscribes must get one from somewhere.
    */
   private static boolean hasGroup(Consumer consumer, ConsumerSetting setting) {
-    return setting
-            .config()
-            .lastSetting(Keys.GROUP_ID)
+    return SettingResolver.possible(setting.config(), Keys.GROUP_ID)
             .filter(group -> !group.conditional() || consumer.subscribes())
             .isPresent()
         || (consumer.subscribes() && !setting.isCertain());

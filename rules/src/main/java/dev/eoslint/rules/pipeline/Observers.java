@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Setting;
+import dev.eoslint.analyzer.model.SettingResolver;
 import dev.eoslint.analyzer.model.SideWork;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Severity;
@@ -60,7 +61,7 @@ record Observers(KafkaApplication application) {
             .anyMatch(
                 other ->
                     other.configs().stream()
-                        .map(config -> config.lastSetting(Keys.ISOLATION_LEVEL))
+                        .map(config -> SettingResolver.possible(config, Keys.ISOLATION_LEVEL))
                         .allMatch(level -> level.filter(Observers::asksForCommitted).isPresent()));
   }
 

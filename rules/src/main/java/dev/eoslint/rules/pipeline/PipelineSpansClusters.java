@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Pipeline;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.Setting;
+import dev.eoslint.analyzer.model.SettingResolver;
 import dev.eoslint.analyzer.model.StreamsApplication;
 import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.model.TransactionalOffsets;
@@ -153,8 +154,7 @@ public final class PipelineSpansClusters implements Rule {
   private static List<Problem> judge(StreamsApplication streams, KafkaApplication application) {
     List<Problem> problems = new ArrayList<>();
     for (ClientConfig config : streams.configs()) {
-      Optional<Setting> main =
-          config.lastSetting(MAIN_CONSUMER_SERVERS).filter(setting -> !setting.conditional());
+      Optional<Setting> main = SettingResolver.certain(config, MAIN_CONSUMER_SERVERS);
       if (main.isPresent() && ExactlyOnce.in(config, streams, application).isPresent()) {
         Clusters.servers(streams, config)
             .flatMap(servers -> pair(main.get(), servers))

@@ -2,6 +2,7 @@ package dev.eoslint.rules.pipeline;
 
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Setting;
+import dev.eoslint.analyzer.model.SettingResolver;
 import dev.eoslint.analyzer.model.ShareConsumer;
 import dev.eoslint.analyzer.model.ShareUse;
 import dev.eoslint.analyzer.rule.Confidence;
@@ -68,7 +69,7 @@ public final class ShareConsumerInTransaction implements Rule {
   }
 
   private static Optional<Setting> set(String key, ShareConsumer consumer) {
-    return consumer.config().lastSetting(key).filter(setting -> !setting.conditional());
+    return SettingResolver.certain(consumer.config(), key);
   }
 
   private static Problem rejected(Setting setting, ShareConsumer consumer) {

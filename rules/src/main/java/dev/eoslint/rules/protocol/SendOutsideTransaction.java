@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.ProducerCall;
 import dev.eoslint.analyzer.model.ProducerState;
 import dev.eoslint.analyzer.model.Proof;
+import dev.eoslint.analyzer.model.SettingResolver;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
@@ -77,12 +78,7 @@ public final class SendOutsideTransaction implements Rule {
 
   private static boolean isTransactional(Producer producer) {
     return producer.configs().stream()
-        .allMatch(
-            config ->
-                config
-                    .lastSetting(Keys.TRANSACTIONAL_ID)
-                    .filter(setting -> !setting.conditional())
-                    .isPresent());
+        .allMatch(config -> SettingResolver.certain(config, Keys.TRANSACTIONAL_ID).isPresent());
   }
 
   private static Problem problem(ProducerCall call) {

@@ -3,6 +3,7 @@ package dev.eoslint.rules.protocol;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.Setting;
+import dev.eoslint.analyzer.model.SettingResolver;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.rules.setting.ConfiguredClient;
 import dev.eoslint.rules.setting.Keys;
@@ -17,8 +18,7 @@ final class TransactionalIds {
   /** Returns the setting of the id if every configuration certainly has one. */
   static Optional<Setting> certain(Producer producer) {
     List<Setting> certain =
-        producer.configs().stream()
-            .flatMap(config -> config.lastSetting(Keys.TRANSACTIONAL_ID).stream())
+        SettingResolver.possible(producer, Keys.TRANSACTIONAL_ID)
             .filter(setting -> !setting.conditional() && isPresent(setting.value()))
             .toList();
     return certain.isEmpty() || certain.size() < producer.configs().size()
@@ -60,8 +60,7 @@ final class TransactionalIds {
     return producer.configs().stream()
         .allMatch(
             config ->
-                config
-                    .lastSetting(Keys.TRANSACTIONAL_ID)
+                SettingResolver.possible(config, Keys.TRANSACTIONAL_ID)
                     .filter(id -> id.value().text().filter(String::isBlank).isPresent())
                     .isPresent());
   }

@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Pipeline;
 import dev.eoslint.analyzer.model.PlainConsuming;
 import dev.eoslint.analyzer.model.Setting;
+import dev.eoslint.analyzer.model.SettingResolver;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionScope;
 import java.util.Optional;
@@ -33,7 +34,7 @@ public record AutoCommit(Consumer consumer, ClientConfig config, Optional<Settin
       return Optional.of(new AutoCommit(consumer, config, Optional.of(set.setting())));
     } else if (effective instanceof Effective.DefaultApplies byDefault
         && byDefault.value().equals("true")
-        && config.lastSetting(Keys.GROUP_ID).filter(group -> !group.conditional()).isPresent()) {
+        && SettingResolver.certain(config, Keys.GROUP_ID).isPresent()) {
       return Optional.of(new AutoCommit(consumer, config, Optional.empty()));
     }
     return Optional.empty();

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.model.Client;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Servers;
 import dev.eoslint.analyzer.model.Setting;
+import dev.eoslint.analyzer.model.SettingResolver;
 import dev.eoslint.analyzer.model.Value;
 import java.util.Arrays;
 import java.util.Locale;
@@ -76,9 +77,7 @@ public final class Clusters {
 
   /** Returns the servers that a client certainly has in one configuration. */
   public static Optional<Setting> servers(Client client, ClientConfig config) {
-    return config
-        .lastSetting(Keys.BOOTSTRAP_SERVERS)
-        .filter(setting -> !setting.conditional())
+    return SettingResolver.certain(config, Keys.BOOTSTRAP_SERVERS)
         .filter(setting -> !client.leavesToProfiles(config, Keys.BOOTSTRAP_SERVERS));
   }
 

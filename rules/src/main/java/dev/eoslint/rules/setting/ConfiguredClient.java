@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.model.Effective;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.Setting;
+import dev.eoslint.analyzer.model.SettingResolver;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.StreamsApplication;
 import dev.eoslint.analyzer.model.Value;
@@ -80,7 +81,7 @@ public record ConfiguredClient(
   public Optional<Stated> stated(String key) {
     return client.leavesToProfiles(config, key)
         ? Optional.empty()
-        : config.lastSetting(key).flatMap(Stated::of);
+        : SettingResolver.possible(config, key).flatMap(Stated::of);
   }
 
   /** Returns whether {@code key} is certainly not set. */
@@ -102,7 +103,7 @@ public record ConfiguredClient(
 
   /** Returns the setting of the transactional id. */
   public Optional<Setting> transactionalId() {
-    return config.lastSetting(Keys.TRANSACTIONAL_ID);
+    return SettingResolver.possible(config, Keys.TRANSACTIONAL_ID);
   }
 
   /** Returns whether the client can have a transactional id. */
@@ -152,7 +153,9 @@ public record ConfiguredClient(
         Arrays.stream(settings)
             .allMatch(
                 set ->
-                    client.configs().get(0).lastSetting(set.key()).filter(set::equals).isPresent());
+                    SettingResolver.possible(client.configs().get(0), set.key())
+                        .filter(set::equals)
+                        .isPresent());
     return alsoInBase ? "" : Profiles.inProfile(config);
   }
 

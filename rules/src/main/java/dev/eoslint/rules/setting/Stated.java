@@ -1,11 +1,13 @@
 package dev.eoslint.rules.setting;
 
+import dev.eoslint.analyzer.model.Candidate.Doubt;
 import dev.eoslint.analyzer.model.Setting;
-import dev.eoslint.analyzer.model.Value;
+import dev.eoslint.analyzer.model.SettingResolver;
 import dev.eoslint.analyzer.rule.Severity;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -23,16 +25,10 @@ public record Stated(Setting setting, String text, Optional<String> variable) {
 
   /** Returns what a setting states; nothing when its value is not certain. */
   public static Optional<Stated> of(Setting setting) {
-    if (setting.conditional() && !setting.overridable()) {
-      return Optional.empty();
-    }
-    Value value = setting.value();
-    if (value instanceof Value.External external) {
-      return external
-          .textByDefault()
-          .map(text -> new Stated(setting, text.strip(), Optional.of(external.name())));
-    }
-    return value.text().map(text -> new Stated(setting, text.strip(), Optional.empty()));
+    Set<Doubt> doubts = SettingResolver.doubtsOf(setting);
+    return SettingResolver.textOf(setting)
+        .filter(any -> !doubts.contains(Doubt.CONDITION) && !doubts.contains(Doubt.EXAMPLE))
+        .map(text -> new Stated(setting, text, setting.value().variables().stream().findFirst()));
   }
 
   /** Returns whether nothing outside of the sources can replace the value. */

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.model.Effective;
 import dev.eoslint.analyzer.model.Environments;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Setting;
+import dev.eoslint.analyzer.model.SettingResolver;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Needs;
@@ -91,9 +92,7 @@ public final class StreamsInternalTopicsUnderReplicated implements Rule {
   private static boolean isForDevelopment(Streams.Configured configured) {
     boolean profile = configured.config().profile().filter(Environments::isDevelopment).isPresent();
     return profile
-        || configured
-            .config()
-            .lastSetting(Keys.BOOTSTRAP_SERVERS)
+        || SettingResolver.possible(configured.config(), Keys.BOOTSTRAP_SERVERS)
             .map(Setting::value)
             .filter(LocalServers::isOne)
             .isPresent();

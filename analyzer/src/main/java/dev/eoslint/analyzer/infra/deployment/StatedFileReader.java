@@ -51,7 +51,9 @@ final class StatedFileReader {
                         .anyMatch(
                             each ->
                                 each.find("kind").isPresent()
-                                    && each.find("apiVersion").isPresent())
+                                    && each.find("metadata.name")
+                                        .or(() -> each.find("apiVersion"))
+                                        .isPresent())
                     ? ofManifests(stated, content)
                     : ofSettings(stated, content));
   }

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.infra.kubernetes;
 
 import dev.eoslint.analyzer.config.Stages;
 import dev.eoslint.analyzer.infra.workload.ManifestView;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,10 +18,19 @@ final class ConfigMaps {
   private final Map<ConfigMap.Reference, List<ConfigMap>> all;
   private final Optional<String> namespace;
   private final String user;
+  private final boolean rendered;
   private List<String> alternatives = List.of();
 
-  /** Takes the file {@code user} that nearness is measured from. */
-  ConfigMaps(Map<ConfigMap.Reference, List<ConfigMap>> all, ManifestView workload, String user) {
+  /**
+   * Takes the file {@code user} that nearness is measured from, and whether a chart or an overlay
+   * has chosen the manifests.
+   */
+  ConfigMaps(
+      Map<ConfigMap.Reference, List<ConfigMap>> all,
+      ManifestView workload,
+      String user,
+      boolean rendered) {
+    this.rendered = rendered;
     this.all = all;
     this.namespace = workload.written(NAMESPACE);
     this.user = user;
@@ -37,11 +47,19 @@ final class ConfigMaps {
             .toList();
     List<ConfigMap> nearest =
         Stages.nearest(inNamespace.isEmpty() ? named : inNamespace, ConfigMap::path, user);
-    List<String> paths = nearest.stream().map(ConfigMap::path).distinct().toList();
+    List<String> paths = new ArrayList<>(nearest.stream().map(ConfigMap::path).distinct().toList());
+    // If the repository only has the one for development, production gets its own elsewhere.
+    boolean unseen =
+        !rendered
+            && !Stages.isForDevelopment(user)
+            && paths.stream().allMatch(Stages::isForDevelopment);
+    if (unseen) {
+      paths.add(user);
+    }
     if (paths.size() > Math.max(alternatives.size(), 1)) {
       alternatives = paths;
     }
-    return nearest.stream().findFirst();
+    return nearest.stream().filter(any -> !unseen).findFirst();
   }
 
   /** Returns the files of the widest choice that was left open so far. */

@@ -170,7 +170,7 @@ public final class KubernetesReader {
   private Stream<Workload> workload(
       ManifestView manifest, String kind, Optional<InstanceCount> instances) {
     Rendering own = renderingOf(manifest);
-    ConfigMaps maps = new ConfigMaps(configMaps, manifest, fileOf(manifest));
+    ConfigMaps maps = new ConfigMaps(configMaps, manifest, fileOf(manifest), rendering.isPresent());
     List<WorkloadContainer> containers = containers(manifest, kind, maps);
     if (maps.alternatives().isEmpty()) {
       return part(manifest, NAME, kind, instances, containers, own);
@@ -184,7 +184,10 @@ public final class KubernetesReader {
                     NAME,
                     kind,
                     instances,
-                    containers(manifest, kind, new ConfigMaps(configMaps, manifest, source)),
+                    containers(
+                        manifest,
+                        kind,
+                        new ConfigMaps(configMaps, manifest, source, rendering.isPresent())),
                     rendering.orElse(new Rendering(source))));
   }
 

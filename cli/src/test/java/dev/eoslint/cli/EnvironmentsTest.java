@@ -1,0 +1,246 @@
+package dev.eoslint.cli;
+
+import static dev.eoslint.cli.SharedLibraryProject.PROPERTIES;
+import static dev.eoslint.cli.SharedLibraryProject.RENTALS;
+import static dev.eoslint.cli.SharedLibraryProject.SOURCES;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Each environment of a service is judged with its own settings. */
+final class EnvironmentsTest {
+  private static final String GATE = "--min-severity=warning";
+  private static final String PACKAGED = RENTALS + PROPERTIES;
+  private static final String LISTENER = RENTALS + SOURCES + "Starts.java";
+  private static final String UNIQUE = "rentals-${HOSTNAME:${random.uuid}}-";
+  private static final String AUTO_COMMITS = " auto-commit-in-transactional-loop";
+  private static final String KEY = "spring.kafka.consumer.enable-auto-commit";
+  private static final String VARIABLE = "SPRING_KAFKA_CONSUMER_ENABLE_AUTO_COMMIT";
+
+  private ScratchProject project;
+
+  @BeforeEach
+  void create(@TempDir Path folder) throws Exception {
+    project = SharedLibraryProject.create(folder);
+  }
+
+  @Test
+  void oneFindingNamesAllEnvironmentsWithTheMistake() throws IOException {
+    project.replace(PACKAGED, UNIQUE, "${TX:rentals-}");
+    write("k8s/prod/app.yaml", deployment("replicas: 3", ""));
+    write("k8s/qa/app.yaml", deployment("", ""));
+    write("k8s/staging/app.yaml", deployment("", "env: [{name: TX, value: 'tx-${random.uuid}'}]"));
+    write("k8s/dev/app.yaml", deployment("", "env: [{name: VARIABLE, value: 'true'}]"));
+
+    assertThat(project.findings(GATE)).containsExactly(PACKAGED + " " + ScratchProject.REPLICAS);
+    assertThat(project.run("why", PACKAGED).out())
+        .contains(
+            "the environments 'prod', 'qa'.",
+            "staging: unique to each instance (k8s/staging/app.yaml:10)");
+
+    project.replace(
+        PACKAGED,
+        Repositories.PREFIX,
+        "# eoslint:ignore["
+            + ScratchProject.REPLICAS
+            + "] a leader is elected\n"
+            + Repositories.PREFIX);
+    assertThat(project.findings(GATE)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+      Deployment; replicas: 1; 1
+      Deployment; strategy: {rollingUpdate: {maxSurge: 0}}; 1
+      Deployment; strategy: {type: Recreate}; 0
+      StatefulSet; replicas: 1; 0
+      StatefulSet; replicas: ${COUNT}; 1
+      """)
+  void oneReplicaExcusesAConstantIdOnlyIfItStopsFirst(String kind, String spec, int exitCode)
+      throws IOException {
+    project.replace(PACKAGED, UNIQUE, "rentals-");
+    write("k8s/app.yaml", deployment(spec, "").replace("Deployment", kind));
+
+    assertThat(project.run().exitCode()).isEqualTo(exitCode);
+  }
+
+  @Test
+  void stageThatActivatesNoProfileDoesNotGetThoseOfAnother() throws IOException {
+    write(PACKAGED, project.read(PACKAGED) + "KEY=true");
+    write(PACKAGED.replace("application", "application-kafka"), "KEY=false");
+    write("k8s/staging/app.yaml", deployment("", "args: [--spring.profiles.active=kafka]"));
+    assertThat(project.findings(GATE)).isEmpty();
+
+    write("k8s/prod/app.yaml", deployment("", ""));
+    assertThat(project.findings(GATE)).containsExactly(PACKAGED + AUTO_COMMITS);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+      /config; ''; 1
+      /app/config/kafka; workingDir: /app; 1
+      /config; workingDir: /app; 0
+      /etc/rentals; ''; 0
+      /etc/rentals; env: [{name: SPRING_CONFIG_IMPORT, value: 'file:/etc/rentals/'}]; 1
+      """)
+  void mountedFileCountsWhereBootLoadsIt(String folder, String ofContainer, int exitCode)
+      throws IOException {
+    write(
+        "k8s/app.yaml",
+        deployment(
+            "",
+            ofContainer
+                + "~          volumeMounts: [{name: own, mountPath: "
+                + folder
+                + "}]~      volumes: [{name: own, secret: {secretName: own}}]"));
+    write(
+        "k8s/secret.yaml",
+        "kind: Secret~metadata: {name: own}~stringData:~  application.yml: |~    KEY: true");
+
+    assertThat(project.run().exitCode()).isEqualTo(exitCode);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"deploy/chart/environments/prod.yaml", "deploy/prod/values.yaml"})
+  void valuesFileCanHaveAnyNameAndFolder(String file) throws IOException {
+    addChart("{{ .Values.auto }}");
+    write(file, "auto: true");
+
+    assertThat(project.findings(GATE)).containsExactly(file + AUTO_COMMITS);
+  }
+
+  @Test
+  void umbrellaChartOverridesAChartBesideIt() throws IOException {
+    addChart("{{ .Values.auto }}");
+    write(
+        "deploy/all/Chart.yaml",
+        "name: all~dependencies: [{name: rentals, alias: rent, repository: 'file://../chart'}]");
+    write("deploy/all/values.yaml", "rent: {auto: true}");
+
+    assertThat(project.findings(GATE)).containsExactly("deploy/all/values.yaml" + AUTO_COMMITS);
+  }
+
+  @Test
+  void helmsDefaultReplacesFalse() throws IOException {
+    addChart("{{ .Values.auto | default true | quote }}");
+
+    assertThat(project.findings(GATE))
+        .containsExactly("deploy/chart/templates/app.yaml" + AUTO_COMMITS);
+  }
+
+  @Test
+  void composeFileOfProductionGoesOverTheMainFile() throws IOException {
+    write(
+        "compose.yaml",
+        "services:~  rentals: {image: bikes/rentals, environment: [VARIABLE=false]}");
+    write("compose.prod.yaml", "services:~  rentals: {environment: [VARIABLE=true]}");
+
+    assertThat(project.findings(GATE)).containsExactly("compose.prod.yaml" + AUTO_COMMITS);
+  }
+
+  @Test
+  void namedEnvironmentsStandSideBySideAndAPlainListStacks() throws IOException {
+    write("ops/a.yml", "KEY: true");
+    write("ops/b.yml", "KEY: false");
+    assertThat(
+            project.findings(GATE, "--configuration=eu:ops/a.yml", "--configuration=us:ops/b.yml"))
+        .containsExactly("ops/a.yml" + AUTO_COMMITS);
+
+    write(".eoslint.yml", "configuration:~  - eu: [ops/a.yml]~  - us: [ops/b.yml]");
+    assertThat(project.run("why", LISTENER).out())
+        .contains("eu: true (ops/a.yml:1)", "us: false (ops/b.yml:1)");
+
+    write(".eoslint.yml", "configuration: [ops/a.yml, ops/b.yml]");
+    assertThat(project.findings(GATE)).isEmpty();
+  }
+
+  @Test
+  void renderedOutputTakesThePlaceOfItsChart() throws IOException {
+    addChart("'true'");
+    write("ops/rendered.yaml", deployment("", "env: [{name: VARIABLE, value: 'false'}]"));
+
+    assertThat(project.findings(GATE)).hasSize(1);
+    assertThat(project.findings(GATE, "--configuration=ops/rendered.yaml")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"VARIABLE=false, 0", "SPRING_KAFKA_CONSUMER_ISOLATION_LEVEL=read_committed, 1"})
+  void unattachedFileWithTheSameKeyLowersAnError(String line, int exitCode) throws IOException {
+    write(PACKAGED, project.read(PACKAGED) + "KEY=true");
+    write("ops/prod.env", line);
+
+    assertThat(project.findings(GATE)).containsExactly(PACKAGED + AUTO_COMMITS);
+    assertThat(project.run("--fail-on=error").exitCode()).isEqualTo(exitCode);
+  }
+
+  @Test
+  void ownSettingsAreNoUnattachedFile() throws IOException {
+    write(".eoslint.yml", "rules: {hardcoded-transactional-id: error}");
+
+    assertThat(project.run("--show-gaps").toString()).doesNotContain(".eoslint.yml");
+  }
+
+  @Test
+  void pipelineKeepsItsIdIfItsTopicDiffersByEnvironment() throws IOException {
+    project.replace(LISTENER, "topics = \"Starts\"", "topics = \"${TOPIC}\"");
+    write("k8s/prod/app.yaml", deployment("", "env: [{name: TOPIC, value: starts-p}]"));
+    write("k8s/qa/app.yaml", deployment("", "env: [{name: TOPIC, value: starts-q}]"));
+
+    assertThat(project.run("map", "--format=json").out())
+        .contains("bikes.Starts.on\"", "starts-p", "starts-q")
+        .doesNotContain("Starts.on(");
+  }
+
+  @Test
+  void environmentsPastTheLimitAreGaps() throws IOException {
+    for (int region = 10; region <= 26; region++) {
+      write("k8s/prod-" + region + "/app.yaml", deployment("", ""));
+    }
+
+    assertThat(project.run("--show-gaps").toString())
+        .contains("'prod-26' was not checked")
+        .doesNotContain("'prod-25' was not checked");
+  }
+
+  private void addChart(String autoCommit) throws IOException {
+    write("deploy/chart/Chart.yaml", "name: rentals");
+    write("deploy/chart/values.yaml", "auto: false");
+    write(
+        "deploy/chart/templates/app.yaml",
+        deployment("", "env:~          - name: VARIABLE~            value: " + autoCommit));
+  }
+
+  private static String deployment(String ofSpec, String ofContainer) {
+    return """
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: rentals}
+    spec:
+      %s
+      template:
+        spec:
+          containers:
+            - image: bikes/rentals
+              %s
+    """
+        .formatted(ofSpec, ofContainer);
+  }
+
+  private void write(String file, String text) throws IOException {
+    project.write(
+        file, text.replace("KEY", KEY).replace("VARIABLE", VARIABLE).replace('~', '\n') + "\n");
+  }
+}
