@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -120,6 +121,114 @@ final class EnvironmentsTest {
     write(file, "auto: true");
 
     assertThat(project.findings(GATE)).containsExactly(file + AUTO_COMMITS);
+  }
+
+  @Test
+  void valuesFilesAreLayeredByTheirNames() throws IOException {
+    addChart("{{ .Values.auto }}");
+    write("deploy/chart/values-common.yaml", "auto: true");
+    write("deploy/chart/values-prod.yaml", "auto: false");
+    write("deploy/chart/values-prod-eu.yaml", "region: eu");
+    assertThat(project.findings(GATE)).isEmpty();
+
+    write("deploy/chart/values-qa.yaml", "region: eu");
+    assertThat(project.findings(GATE))
+        .containsExactly("deploy/chart/values-common.yaml" + AUTO_COMMITS);
+  }
+
+  @Test
+  void productionsProfileCountsIfOnlyStagingIsInTheRepository() throws IOException {
+    String profile = PACKAGED.replace("application", "application-prod");
+    write(profile, "KEY=true");
+    write("k8s/staging/app.yaml", deployment("", "args: [--spring.profiles.active=staging]"));
+
+    assertThat(project.findings(GATE)).containsExactly(profile + AUTO_COMMITS);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "envFrom: [{configMapRef: {name: elsewhere}}]",
+        "args: [--spring.profiles.active=__PROFILE__]"
+      })
+  void profilesThatAreSetElsewhereStayOpen(String ofContainer) throws IOException {
+    write(PACKAGED, project.read(PACKAGED) + "KEY=true");
+    write(PACKAGED.replace("application", "application-kafka"), "KEY=false");
+    write("k8s/staging/app.yaml", deployment("", "args: [--spring.profiles.active=kafka]"));
+    write("k8s/prod/app.yaml", deployment("", ofContainer));
+
+    assertThat(project.findings(GATE)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"base, prod, 0", "base, staging, 1", "prod, prod-eu, 0", "prod, prod-canary, 1"})
+  void baseCountsUnlessItsOverlayTakesItsPlace(String base, String overlay, int exitCode)
+      throws IOException {
+    write("k8s/" + base + "/kustomization.yaml", "resources: [app.yaml]");
+    write("k8s/" + base + "/app.yaml", deployment("", "env: [{name: VARIABLE, value: 'true'}]"));
+    write(
+        "k8s/" + overlay + "/kustomization.yaml",
+        "resources: [../" + base + "]~patches: [{path: fix.yaml}]");
+    write(
+        "k8s/" + overlay + "/fix.yaml", deployment("", "env: [{name: VARIABLE, value: 'false'}]"));
+
+    assertThat(project.run().exitCode()).isEqualTo(exitCode);
+  }
+
+  @Test
+  void regionsOfOneKustomizationKeepTheirOwnConfigMaps() throws IOException {
+    write("k8s/kustomization.yaml", "resources: [eu, us]");
+    write("k8s/base/kustomization.yaml", "resources: [app.yaml]");
+    write("k8s/base/app.yaml", deployment("", "envFrom: [{configMapRef: {name: own}}]"));
+    for (String region : List.of("eu", "us")) {
+      write(
+          "k8s/" + region + "/kustomization.yaml",
+          "resources: [../base]~namePrefix: %s-~configMapGenerator: [{name: own, literals: [VARIABLE=%s]}]"
+              .formatted(region, region.equals("us")));
+    }
+
+    assertThat(project.findings(GATE)).containsExactly("k8s/us/kustomization.yaml" + AUTO_COMMITS);
+  }
+
+  @Test
+  void twoWorkloadsOverlapEvenIfEachStopsFirst() throws IOException {
+    project.replace(PACKAGED, UNIQUE, "rentals-");
+    for (String color : List.of("blue", "green")) {
+      write(
+          "k8s/" + color + ".yaml",
+          deployment("strategy: {type: Recreate}", "").replace("name: rentals", "name: " + color));
+    }
+
+    assertThat(project.findings(GATE)).containsExactly(PACKAGED + " " + ScratchProject.HARDCODED);
+  }
+
+  @Test
+  void developersConstantDoesNotHideThePackagedOne() throws IOException {
+    project.replace(PACKAGED, UNIQUE, "rentals-");
+    write(
+        "compose.yaml",
+        "services:~  rentals: {image: bikes/rentals, environment: [SPRING_KAFKA_PRODUCER_TRANSACTION_ID_PREFIX=mine-]}");
+
+    assertThat(project.findings(GATE)).containsExactly(PACKAGED + " " + ScratchProject.HARDCODED);
+  }
+
+  @Test
+  void valueThatIsLostBesideOneThatArrivesIsAGap() throws IOException {
+    addChart("{{ .Values.auto }}");
+    write("deploy/chart/values-prod.yaml", "auto: false~isolationLevel: read_uncommitted");
+
+    assertThat(project.run("--show-gaps").toString()).contains("values-prod.yaml:2");
+  }
+
+  @Test
+  void variableCanGiveBootsFilesAnotherName() throws IOException {
+    String other = PACKAGED.replace("application", "kafka");
+    write(other, "KEY=true");
+    write(
+        "k8s/app.yaml",
+        deployment("", "env: [{name: SPRING_CONFIG_NAME, value: 'application,kafka'}]"));
+
+    assertThat(project.findings(GATE)).containsExactly(other + AUTO_COMMITS);
   }
 
   @Test

@@ -30,7 +30,8 @@ import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceText;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +64,7 @@ final class UntiedConfiguration {
   private final Workspace workspace;
   private final Deployments deployments;
   private final KafkaApplication application;
-  private final Set<String> tied = new HashSet<>();
+  private final Map<String, Set<MainSetting>> tied = new HashMap<>();
   private final Map<SourceFile, List<Site>> mentions = new LinkedHashMap<>();
 
   UntiedConfiguration(
@@ -94,14 +95,18 @@ final class UntiedConfiguration {
     Stream<CoverageGap> ofOverlays =
         unrendered()
             .map(UnattachedSetting::site)
+            .filter(
+                site ->
+                    deployments.gaps().stream()
+                        .noneMatch(gap -> gap.site().file().equals(site.file())))
             .distinct()
             .map(
                 site ->
                     new CoverageGap(
                         site,
                         CoverageGap.Kind.UNKNOWN_SETTING,
-                        "This part of the overlay was not applied, and may change the Kafka settings.",
-                        "Name the output of 'kustomize build' under 'configuration' in the settings."));
+                        "This part of the deployment was not rendered, and may change the Kafka settings.",
+                        "Name the output of 'kustomize build' or 'helm template' under 'configuration' in the settings."));
     return Stream.concat(ofFiles, ofOverlays).toList();
   }
 
@@ -123,12 +128,15 @@ final class UntiedConfiguration {
   List<Notice> errors(Set<AnalysisUnit> analyzed) {
     Set<String> effective =
         deployments.stated().stream()
-            .filter(file -> tied.contains(file.entry().file()))
+            .filter(file -> tied.containsKey(file.entry().file()))
             .flatMap(StatedFile::keys)
             .collect(Collectors.toSet());
     return deployments.stated().stream()
         .filter(
-            file -> file.workloads().isEmpty() && hasMentions(file) && isAnalyzed(file, analyzed))
+            file ->
+                file.keys().findAny().isPresent()
+                    && hasMentions(file)
+                    && isAnalyzed(file, analyzed))
         .filter(
             file ->
                 file.keys()
@@ -144,7 +152,8 @@ final class UntiedConfiguration {
 
   /** Of a file whose part is named, the rest can be for other applications. */
   private boolean hasMentions(StatedFile stated) {
-    return mentions.keySet().stream().anyMatch(file -> file.path().equals(stated.entry().file()))
+    return !tied.containsKey(stated.entry().file())
+        && mentions.keySet().stream().anyMatch(file -> file.path().equals(stated.entry().file()))
         && (stated.entry().key().isEmpty()
             || stated.keys().anyMatch(LibraryName.GUARANTEE_KEY::matches));
   }
@@ -202,7 +211,7 @@ final class UntiedConfiguration {
   }
 
   private void findTied() {
-    deployments.gaps().forEach(gap -> tied.add(gap.site().file()));
+    deployments.gaps().forEach(gap -> tie(Stream.of(gap.site()), List.of(MainSetting.values())));
     Stream.<Client>concat(
             application.clients().stream(),
             application.consuming().assumedSettings().stream().map(AssumedSettings::source))
@@ -213,21 +222,37 @@ final class UntiedConfiguration {
                     config.settings().stream(),
                     config.ignored().stream().map(IgnoredSetting::setting)))
         .filter(setting -> LibraryName.GUARANTEE_KEY.matches(setting.key()))
-        .flatMap(
-            setting -> Stream.concat(Stream.of(setting.site()), setting.value().origins().stream()))
-        .forEach(site -> tied.add(site.file()));
+        .forEach(
+            setting ->
+                tie(
+                    Stream.concat(Stream.of(setting.site()), setting.value().origins().stream()),
+                    MainSetting.namedIn(setting.key()).toList()));
     application.producers().stream()
         .flatMap(producer -> producer.identities().stream())
-        .flatMap(id -> id.value().origins().stream())
-        .forEach(site -> tied.add(site.file()));
+        .forEach(id -> tie(id.value().origins().stream(), List.of(MainSetting.TRANSACTIONAL_ID)));
+  }
+
+  /**
+   * Each of a chart's values takes its own way to the pod, while another file is loaded as a whole.
+   */
+  private void tie(Stream<Site> sites, List<MainSetting> settings) {
+    sites
+        .map(Site::file)
+        .forEach(
+            file ->
+                tied.computeIfAbsent(file, first -> EnumSet.noneOf(MainSetting.class))
+                    .addAll(isValuesFile(file) ? settings : List.of(MainSetting.values())));
+  }
+
+  private static boolean isValuesFile(String path) {
+    return FileKind.YAML.isOf(path) && Stages.wordsOf(path).contains("values");
   }
 
   private boolean isCandidate(SourceFile file) {
-    return file.matters()
+    return (file.matters() || isValuesFile(file.path()))
         && !file.test()
         && KINDS.contains(file.kind())
         && !FileKind.isDockerfile(file.path())
-        && !tied.contains(file.path())
         && !OWN_SETTINGS.matcher(file.name()).matches()
         && !Environments.isDevelopment(file.name())
         && (!isPackaged(file) || isOfUndeployedProfile(file));
@@ -280,7 +305,8 @@ final class UntiedConfiguration {
         .filter(
             number ->
                 !text.line(number).stripLeading().startsWith("#")
-                    && LibraryName.GUARANTEE_KEY.matches(text.line(number))
+                    && !MainSetting.namedIn(text.line(number))
+                        .allMatch(tied.getOrDefault(file.path(), Set.of())::contains)
                     && !isSuperseded(text, number)
                     && !passesValueOn(text, number))
         .mapToObj(number -> new Site(text.path(), number, 1, number, 1))
@@ -299,6 +325,7 @@ final class UntiedConfiguration {
     int templates = text.path().lastIndexOf("templates/");
     return templates >= 0
         && text.line(line).contains(".Values.")
-        && tied.stream().anyMatch(file -> file.startsWith(text.path().substring(0, templates)));
+        && tied.keySet().stream()
+            .anyMatch(file -> file.startsWith(text.path().substring(0, templates)));
   }
 }

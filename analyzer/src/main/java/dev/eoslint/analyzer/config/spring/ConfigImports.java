@@ -100,9 +100,7 @@ final class ConfigImports {
    */
   List<Layer> layersAt(String location, String importer) {
     String place = location.replaceFirst("^" + OPTIONAL, "").replaceFirst("\\[\\.\\w+]$", "");
-    return (place.endsWith("/")
-            ? Stream.of("yaml", "yml", "properties").map(ending -> place + "application." + ending)
-            : Stream.of(place))
+    return (place.endsWith("/") ? filesCalled(place + "application") : Stream.of(place))
         .flatMap(
             file ->
                 pathsFor(file, importer)
@@ -112,6 +110,11 @@ final class ConfigImports {
                     .stream())
         .flatMap(List::stream)
         .toList();
+  }
+
+  /** Returns a name with each ending that Boot tries, the one that wins last. */
+  static Stream<String> filesCalled(String name) {
+    return Stream.of(".yaml", ".yml", ".properties").map(name::concat);
   }
 
   private List<Layer> withVariants(String path) {

@@ -45,6 +45,7 @@ final class ConfigLocations {
                         .filter(file -> !file.folder().isEmpty() && file.content().complete())
                         .map(ConfigLocations::atMount))
                 .toList());
+    variables.ofProperty("spring.config.name").flatMap(Value::text).ifPresent(this::addOtherNames);
     for (String property : PROPERTIES) {
       variables
           .ofProperty(property)
@@ -84,6 +85,22 @@ final class ConfigLocations {
   /** Returns whether each file that has to be loaded was read whole. */
   boolean complete() {
     return complete;
+  }
+
+  /**
+   * The default locations are searched for these names. Whether they lack {@code application} is
+   * not checked.
+   */
+  private void addOtherNames(String names) {
+    for (String folder :
+        List.of("classpath:/", "classpath:/config/", "file:./", "file:./config/")) {
+      SpringNames.itemsOf(names).stream()
+          .filter(name -> !name.equals("application"))
+          .forEach(
+              name ->
+                  ConfigImports.filesCalled(ConfigImports.OPTIONAL + folder + name)
+                      .forEach(this::addNamed));
+    }
   }
 
   /** Commas separate locations, and semicolons the members of one. */

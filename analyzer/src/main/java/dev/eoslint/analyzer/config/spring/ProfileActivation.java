@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.config.Stages;
 import dev.eoslint.analyzer.model.Value;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** How far the settings of an environment show which profiles are active. */
 public enum ProfileActivation {
@@ -18,6 +19,9 @@ public enum ProfileActivation {
 
   /** The property that activates profiles. */
   public static final String PROPERTY = "spring.profiles.active";
+
+  /** Anything else, such as {@code __PROFILE__}, is a token that a pipeline replaces. */
+  private static final Pattern NAME = Pattern.compile("(?=.*[a-z])[A-Za-z0-9][\\w.-]*");
 
   /** Returns whether a variable or a property of the command line activates profiles. */
   public static boolean isBy(String name) {
@@ -36,6 +40,7 @@ public enum ProfileActivation {
         named
             .flatMap(value -> this == COMPLETE ? value.textByDefault() : value.text())
             .map(SpringNames::itemsOf)
+            .filter(names -> names.stream().allMatch(NAME.asMatchPredicate()))
             .orElse(List.of());
     return this == IF_NAMED && profiles.stream().anyMatch(Stages::isForDevelopment)
         ? List.of()

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.FlatKeys;
 import dev.eoslint.analyzer.config.placeholder.PlaceholderSyntax;
 import dev.eoslint.analyzer.config.placeholder.Placeholders;
+import dev.eoslint.analyzer.model.MainSetting;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
 import java.util.ArrayList;
@@ -227,13 +228,24 @@ public final class SpringProperties {
 
     /** A variable of the environment overrides the files of all profiles. */
     private SpringProperty property(String name, Written written) {
-      Optional<Value> variable = variables.ofProperty(written.key());
+      Optional<Value> variable =
+          variables
+              .ofProperty(written.key())
+              .filter(each -> !isAnotherConstantId(each, name, written));
       return new SpringProperty(
           written.key(),
           variable.orElseGet(() -> value(name, written)),
           variable.flatMap(Value::innermostOrigin).orElse(written.entry().site()),
           variable.isPresent() ? Optional.empty() : written.profile(),
-          variables.variableOf(written.key()));
+          variable.flatMap(any -> variables.variableOf(written.key())));
+    }
+
+    /** A developer's constant in place of a constant id leaves no doubt: either one is shared. */
+    private boolean isAnotherConstantId(Value variable, String name, Written written) {
+      return variable instanceof Value.External external
+          && external.example().isPresent()
+          && MainSetting.namedIn(written.key()).anyMatch(MainSetting.TRANSACTIONAL_ID::equals)
+          && value(name, written).text().isPresent();
     }
 
     private Value value(String name, Written written) {

@@ -60,7 +60,6 @@ public final class ComposeReader {
                     key.startsWith("services.")
                         && (key.endsWith(".image")
                             || key.contains(".build")
-                            || key.contains(".environment")
                             || key.endsWith(".deploy.replicas")
                             || key.endsWith(".scale")));
   }

@@ -21,7 +21,8 @@ public final class ComposeStages {
     List<Workload> common = byStaged.getOrDefault(false, List.of());
     return Stream.concat(
             Workloads.assembled(common).stream(),
-            byStaged.getOrDefault(true, List.of()).stream().map(part -> overBase(part, common)))
+            byStaged.getOrDefault(true, List.of()).stream()
+                .map(part -> addsToMainFile(part, parts) ? overBase(part, common) : part))
         .toList();
   }
 
@@ -29,13 +30,17 @@ public final class ComposeStages {
     return Stages.isStage(Folders.name(part.rendering().source()));
   }
 
-  /** A service without an image only works as an addition to the main file. */
+  /** A service without an image cannot run alone, so a folder with one layers its files. */
+  private static boolean addsToMainFile(Workload part, List<Workload> all) {
+    return all.stream()
+        .anyMatch(other -> !other.isComplete() && other.scope().equals(part.scope()));
+  }
+
   private static Workload overBase(Workload part, List<Workload> common) {
     return common.stream()
         .filter(
             base ->
-                !part.isComplete()
-                    && base.isComplete()
+                base.isComplete()
                     && base.scope().equals(part.scope())
                     && base.name().equals(part.name()))
         .min(Comparator.comparingInt(base -> base.rendering().source().length()))

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -43,7 +44,7 @@ record EnvironmentAssembly(
             target ->
                 new Environment(
                     target.name(),
-                    deployments(module, target),
+                    deployments(module, target, targets),
                     variables(module, target),
                     unset(module, target),
                     files(module, target),
@@ -56,17 +57,37 @@ record EnvironmentAssembly(
   }
 
   /** A Compose file that scales another service is written with the number of instances in mind. */
-  private List<Deployment> deployments(ApplicationModule module, Target target) {
+  private List<Deployment> deployments(ApplicationModule module, Target target, List<Target> all) {
     return target.workloads().stream()
         .filter(workload -> matched.containsKey(workload) || !target.stated().isEmpty())
         .map(
             workload ->
                 workload.asDeployment(
                     Optional.of(module),
-                    target.inProduction()
+                    (target.inProduction() && !hasTwin(workload, target, all))
                         || (workload.platform() == Platform.COMPOSE
                             && scalingFiles.contains(workload.rendering().source()))))
         .toList();
+  }
+
+  /**
+   * Two workloads that differ only in name, such as blue and green, overlap however each is
+   * updated.
+   */
+  private static boolean hasTwin(Workload workload, Target target, List<Target> all) {
+    return all.stream()
+        .filter(other -> !other.equals(target) && other.stage().equals(target.stage()))
+        .flatMap(other -> other.workloads().stream())
+        .anyMatch(
+            other ->
+                other.scope().equals(workload.scope())
+                    && !other.name().equals(workload.name())
+                    && textsOf(other).equals(textsOf(workload)));
+  }
+
+  private static Map<String, String> textsOf(Workload workload) {
+    return WorkloadVariables.of(workload.containers(), true).entrySet().stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().display()));
   }
 
   private Map<String, Value> variables(ApplicationModule module, Target target) {
@@ -119,11 +140,13 @@ record EnvironmentAssembly(
   private List<AttachedFile> files(ApplicationModule module, Target target) {
     Stream<AttachedFile> mounted =
         containers(module, target.inProduction() ? target.workloads() : List.of()).stream()
+            .filter(container -> !container.files().isEmpty())
             .flatMap(
                 container ->
                     new MountedConfiguration(
                             container.workingFolder().or(() -> images.workingFolder(module)),
-                            served.importedConfigMap(module))
+                            served.importedConfigMap(module),
+                            images.mayNameLocations(module))
                         .of(container));
     return Stream.of(
             mounted,

@@ -102,6 +102,17 @@ final class ModuleImages {
         .toList();
   }
 
+  /** Returns whether a script, which is not followed, may tell Spring Boot where its files are. */
+  boolean mayNameLocations(ApplicationModule module) {
+    return Stream.of(
+            "spring.config.location",
+            "spring.config.additional-location",
+            "SPRING_CONFIG_LOCATION",
+            "SPRING_CONFIG_ADDITIONAL_LOCATION")
+        .flatMap(name -> filesSetting(name, module))
+        .anyMatch(FileKind.SHELL::isOf);
+  }
+
   Stream<CoverageGap> gaps() {
     return dockerfiles.values().stream()
         .flatMap(List::stream)

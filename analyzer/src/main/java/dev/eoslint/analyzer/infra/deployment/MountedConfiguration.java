@@ -14,8 +14,10 @@ import java.util.stream.Stream;
  *
  * @param workingFolder empty if neither the manifest nor a Dockerfile names it
  * @param fetched the ConfigMap that the application imports from the cluster
+ * @param anyFolder whether it may be told to look anywhere else
  */
-record MountedConfiguration(Optional<String> workingFolder, Optional<String> fetched) {
+record MountedConfiguration(
+    Optional<String> workingFolder, Optional<String> fetched, boolean anyFolder) {
   private static final Pattern BELOW_WORKING_FOLDER = Pattern.compile("(?:config/(?:[^/]+/)?)?");
   private static final Pattern CONFIG_FOLDER = Pattern.compile(".*/config/(?:[^/]+/)?");
 
@@ -43,7 +45,7 @@ record MountedConfiguration(Optional<String> workingFolder, Optional<String> fet
 
   private boolean isSearched(MountedFile file) {
     String folder = file.folder();
-    if (folder.isEmpty() || CLASS_PATH.matcher(folder).matches()) {
+    if (anyFolder || folder.isEmpty() || CLASS_PATH.matcher(folder).matches()) {
       return true;
     }
     return workingFolder

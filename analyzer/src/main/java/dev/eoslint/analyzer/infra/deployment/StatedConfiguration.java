@@ -1,7 +1,9 @@
 package dev.eoslint.analyzer.infra.deployment;
 
 import dev.eoslint.analyzer.config.ConfigurationFiles;
+import dev.eoslint.analyzer.config.Stages;
 import dev.eoslint.analyzer.infra.workload.Workload;
+import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.RuntimeFacts;
 import dev.eoslint.analyzer.project.Modules;
@@ -22,7 +24,10 @@ final class StatedConfiguration {
   StatedConfiguration(
       ConfigurationFiles tree, Modules modules, List<RuntimeFacts.Configuration> entries) {
     this.reader = new StatedFileReader(tree, modules);
-    this.files = entries.stream().map(reader::read).flatMap(Optional::stream).toList();
+    this.files =
+        reader.read(entries).stream()
+            .filter(file -> !Targets.isDevelopmentStage(file.entry().environment()))
+            .toList();
   }
 
   List<StatedFile> files() {
@@ -77,6 +82,7 @@ final class StatedConfiguration {
   private static List<Target> basesOf(String name, List<Target> found) {
     return Stream.<Predicate<Target>>of(
             each -> each.name().equals(name) || each.stage().equals(name),
+            each -> Guess.PRODUCTION_WORD.matches(name) && Stages.isProduction(each.stage()),
             each -> each.stage().isEmpty())
         .map(fits -> found.stream().filter(fits).toList())
         .filter(fitting -> !fitting.isEmpty())

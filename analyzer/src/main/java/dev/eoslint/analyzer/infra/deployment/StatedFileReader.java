@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.ConfigFile;
 import dev.eoslint.analyzer.config.ConfigurationFiles;
 import dev.eoslint.analyzer.config.FlatKeys;
+import dev.eoslint.analyzer.config.Stages;
 import dev.eoslint.analyzer.config.spring.SpringEnvironment;
 import dev.eoslint.analyzer.infra.kubernetes.KubernetesReader;
 import dev.eoslint.analyzer.infra.workload.Workload;
@@ -18,6 +19,7 @@ import dev.eoslint.analyzer.source.Folders;
 import dev.eoslint.analyzer.source.Notice;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,22 +42,49 @@ final class StatedFileReader {
     this.modules = modules;
   }
 
-  Optional<StatedFile> read(RuntimeFacts.Configuration stated) {
-    if (applicationsOf(stated).isEmpty()) {
-      refuse(stated, "there is no application in '%s'".formatted(stated.folder()));
+  List<StatedFile> read(List<RuntimeFacts.Configuration> entries) {
+    Map<RuntimeFacts.Configuration, ConfigFile> contents = new LinkedHashMap<>();
+    for (RuntimeFacts.Configuration stated : entries) {
+      if (applicationsOf(stated).isEmpty()) {
+        refuse(
+            stated,
+            "there is no application in '%s'".formatted(stated.folder())
+                + (Stages.isStage(stated.folder())
+                    ? "; an environment is an item of the list, as in '- prod: [FILE]'"
+                    : ""));
+      }
+      contentOf(stated).ifPresent(content -> contents.put(stated, content));
     }
-    return contentOf(stated)
-        .map(
-            content ->
-                content.documents().stream()
-                        .anyMatch(
-                            each ->
-                                each.find("kind").isPresent()
-                                    && each.find("metadata.name")
-                                        .or(() -> each.find("apiVersion"))
-                                        .isPresent())
-                    ? ofManifests(stated, content)
-                    : ofSettings(stated, content));
+    List<StatedFile> read = new ArrayList<>();
+    contents.forEach(
+        (stated, content) ->
+            read.add(
+                isManifest(content)
+                    ? ofManifests(stated, content, beside(stated, contents))
+                    : ofSettings(stated, content)));
+    return read;
+  }
+
+  private static boolean isManifest(ConfigFile content) {
+    return content.documents().stream()
+        .anyMatch(
+            each ->
+                each.find("kind").isPresent()
+                    && each.find("metadata.name").or(() -> each.find("apiVersion")).isPresent());
+  }
+
+  /** Returns all manifests that are named for the same applications and environment. */
+  private KubernetesReader beside(
+      RuntimeFacts.Configuration stated, Map<RuntimeFacts.Configuration, ConfigFile> contents) {
+    KubernetesReader all = KubernetesReader.ofManifests(files);
+    contents.forEach(
+        (other, content) -> {
+          if (other.folder().equals(stated.folder())
+              && other.environment().equals(stated.environment())) {
+            content.documents().forEach(all::add);
+          }
+        });
+    return all;
   }
 
   private static StatedFile ofSettings(RuntimeFacts.Configuration stated, ConfigFile content) {
@@ -77,10 +106,12 @@ final class StatedFileReader {
   /**
    * Without a workload that chooses among them, the application gets all that the ConfigMaps hold.
    */
-  private StatedFile ofManifests(RuntimeFacts.Configuration stated, ConfigFile content) {
+  private StatedFile ofManifests(
+      RuntimeFacts.Configuration stated, ConfigFile content, KubernetesReader beside) {
     KubernetesReader manifests = KubernetesReader.ofManifests(files);
     content.documents().forEach(manifests::add);
     if (manifests.hasPods()) {
+      manifests.completeFrom(beside);
       Map<Workload, ApplicationModule> matched =
           ModuleMatching.matchTo(
               Workloads.assembled(manifests.workloads()), modules, applicationsOf(stated));
@@ -90,6 +121,8 @@ final class StatedFileReader {
             "none of its workloads is seen to run the application; name its variables as FILE#KEY instead");
       }
       return new StatedFile(stated, Map.of(), List.of(), matched);
+    } else if (beside.hasPods()) {
+      return new StatedFile(stated, Map.of(), List.of(), Map.of());
     }
     WorkloadContainer data = manifests.withAllData();
     return new StatedFile(

@@ -41,6 +41,12 @@ record Targets(ApplicationModule module, List<Workload> all) {
           "config");
   private static final Set<String> LOCAL_CLUSTERS = Set.of("minikube", "kind", "k3d", "desktop");
 
+  /** What builds on a stage under such a name runs beside it, and not in its place. */
+  private static final Set<String> SIDE_BY_SIDE =
+      Set.of("canary", "dr", "standby", "failover", "preview", "pre", "non");
+
+  private static final String UNNAMED = "default";
+
   /** Returns at least one, production first. */
   List<Target> list() {
     List<Workload> deployed =
@@ -54,7 +60,14 @@ record Targets(ApplicationModule module, List<Workload> all) {
             .stream()
             .map(this::targetOf)
             .toList();
-    return targets.isEmpty() ? List.of(Target.unseen(all)) : ordered(targets);
+    if (targets.isEmpty()) {
+      return List.of(Target.unseen(all));
+    }
+    // With only earlier stages in the repository, production is known by its packaged files alone.
+    Stream<Target> unseen =
+        Stream.of(Target.unseen(List.of()).named(UNNAMED, ""))
+            .filter(any -> targets.stream().noneMatch(each -> mayBeProduction(each.stage())));
+    return ordered(Stream.concat(targets.stream(), unseen).toList());
   }
 
   /** Returns one for each workload, whatever it is called. */
@@ -108,13 +121,9 @@ record Targets(ApplicationModule module, List<Workload> all) {
     String stage = stageOf(workload);
     List<String> words = Stages.wordsOf(nameOf(workload));
     if (workload.platform() == Platform.COMPOSE && stage.isEmpty()) {
-      return !words.contains("stack")
-          && all.stream()
-              .noneMatch(
-                  other ->
-                      other.rendering().equals(workload.rendering()) && other.count().number() > 1);
+      return !words.contains("stack") && !isScaledAndAlone(workload);
     } else if (!stage.isEmpty()) {
-      return !Stages.isProduction(stage) && Stages.isForDevelopment(stage);
+      return isDevelopmentStage(stage);
     }
     return !Collections.disjoint(words, LOCAL_CLUSTERS)
         || (overrides(workload) && Environments.isDevelopment(nameOf(workload)));
@@ -151,30 +160,49 @@ record Targets(ApplicationModule module, List<Workload> all) {
   }
 
   /**
-   * One stage can build on another, and both run. A chart whose only other values are those of
-   * staging runs production with its defaults.
+   * One stage can build on another, and both run. A base that only staging overrides is what
+   * production runs with.
    */
   private boolean replaces(Workload workload, Workload base) {
     if (!buildsOn(workload, base)) {
       return false;
+    } else if (stageOf(base).isEmpty()) {
+      return mayBeProduction(stageOf(workload));
     }
-    String stage = stageOf(workload);
-    if (!stageOf(base).isEmpty()) {
-      return stage.startsWith(stageOf(base));
-    }
-    return workload.platform() == Platform.KUBERNETES
-        || stage.isEmpty()
-        || Stages.isProduction(stage);
+    List<String> words = Stages.wordsOf(nameOf(workload));
+    return words.containsAll(Stages.wordsOf(stageOf(base)))
+        && Collections.disjoint(words, SIDE_BY_SIDE);
+  }
+
+  private static boolean mayBeProduction(String stage) {
+    return stage.isEmpty() || Stages.isProduction(stage);
+  }
+
+  /** Takes the name of a stage, such as {@code dev2}. */
+  static boolean isDevelopmentStage(String stage) {
+    return !Stages.isProduction(stage) && Stages.isForDevelopment(stage.replaceAll("\\d", ""));
+  }
+
+  /** Beside a deployment for production, it scales the application only to try that out. */
+  private boolean isScaledAndAlone(Workload service) {
+    return all.stream()
+            .anyMatch(
+                other ->
+                    other.rendering().equals(service.rendering()) && other.count().number() > 1)
+        && all.stream().noneMatch(other -> Stages.isProduction(stageOf(other)));
   }
 
   private String stageOf(Workload workload) {
-    return segmentsOf(workload).filter(Stages::isStage).findFirst().orElse("");
+    return segmentsOf(workload)
+        .filter(name -> Stages.isStage(name.replaceAll("\\d", "")))
+        .findFirst()
+        .orElse("");
   }
 
   /** The folder {@code prod/eu} is named for both its stage and its region. */
   private String nameOf(Workload workload) {
     String stage = stageOf(workload);
-    String nearest = segmentsOf(workload).findFirst().orElse("default");
+    String nearest = segmentsOf(workload).findFirst().orElse(UNNAMED);
     if (stage.isEmpty() || stage.equals(nearest)) {
       return nearest;
     }

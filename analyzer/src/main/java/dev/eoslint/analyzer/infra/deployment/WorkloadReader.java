@@ -47,7 +47,8 @@ final class WorkloadReader {
     for (SourceFile file : files.ofKind(FileKind.YAML)) {
       if (!charts.owns(file) && mayBeManifest(file)) {
         for (ConfigDocument document : files.documents(file).toList()) {
-          if (ComposeReader.isCompose(inShell(document))) {
+          if (ComposeReader.isCompose(inShell(document))
+              || (file.name().contains("compose") && document.find("kind").isEmpty())) {
             services.addAll(ofCompose(document, file));
           } else {
             manifests.add(document);

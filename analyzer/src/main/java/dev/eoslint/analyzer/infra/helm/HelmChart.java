@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.infra.helm;
 
+import dev.eoslint.analyzer.source.Folders;
 import dev.eoslint.analyzer.source.SourceFile;
 import java.util.List;
 import java.util.Optional;
@@ -35,5 +36,9 @@ record HelmChart(
 
   HelmChart withOverrides(List<SourceFile> others) {
     return new HelmChart(folder, name, values, others, templates);
+  }
+
+  String defaultsPath() {
+    return Folders.child(folder, "values.yaml");
   }
 }

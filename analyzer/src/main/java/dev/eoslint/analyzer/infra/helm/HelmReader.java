@@ -11,18 +11,21 @@ import dev.eoslint.analyzer.infra.workload.ManifestScan;
 import dev.eoslint.analyzer.infra.workload.ManifestView;
 import dev.eoslint.analyzer.infra.workload.Rendering;
 import dev.eoslint.analyzer.infra.workload.Workload;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.Folders;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceText;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 
 /**
  * Reads workloads out of Helm charts. A chart is read once with its {@code values.yaml} and once
@@ -144,30 +147,50 @@ public final class HelmReader {
   }
 
   private Map<Rendering, HelmValues> valuesOf(HelmChart chart) {
-    HelmValues own = withFile(HelmValues.none(chart.name()), chart.values());
-    String defaults = Folders.child(chart.folder(), "values.yaml");
     Map<Rendering, HelmValues> all = new LinkedHashMap<>();
-    all.put(over(defaults), own);
-    chart
-        .overrides()
-        .forEach(file -> all.put(over(file.path(), defaults), withFile(own, Optional.of(file))));
+    HelmValues none = HelmValues.none(chart.name());
+    addReadings(chart, none, Set.of(), HelmValues::overriddenBy, all);
+    HelmValues own = chart.values().flatMap(files::read).map(none::overriddenBy).orElse(none);
     for (HelmChart above : charts.values()) {
       keyIn(above, chart)
           .ifPresent(
-              key -> {
-                HelmValues base = below(own, key, above.values());
-                String umbrella = Folders.child(above.folder(), "values.yaml");
-                all.put(over(umbrella, defaults), base);
-                above
-                    .overrides()
-                    .forEach(
-                        file ->
-                            all.put(
-                                over(file.path(), umbrella, defaults),
-                                below(base, key, Optional.of(file))));
-              });
+              key ->
+                  addReadings(
+                      above,
+                      own,
+                      Set.of(chart.defaultsPath()),
+                      (values, file) -> values.overriddenBelow(key, file),
+                      all));
     }
     return all;
+  }
+
+  /** Adds the defaults of {@code owner}, and each of its values files on top of those below it. */
+  private void addReadings(
+      HelmChart owner,
+      HelmValues start,
+      Set<String> below,
+      BiFunction<HelmValues, ConfigFile, HelmValues> override,
+      Map<Rendering, HelmValues> all) {
+    HelmValues defaults =
+        owner.values().flatMap(files::read).map(file -> override.apply(start, file)).orElse(start);
+    all.put(new Rendering(owner.defaultsPath(), below, List.of()), defaults);
+    for (SourceFile file : owner.overrides()) {
+      Set<String> bases = new HashSet<>(below);
+      bases.add(owner.defaultsPath());
+      List<Site> unread = new ArrayList<>();
+      HelmValues values = defaults;
+      for (SourceFile layer : ValuesFiles.layersUpTo(file, owner.overrides())) {
+        ConfigFile content = files.read(layer).orElseThrow();
+        values = override.apply(values, content);
+        bases.add(layer.path());
+        if (!content.complete()) {
+          unread.add(Site.startOf(layer.path()));
+        }
+      }
+      bases.remove(file.path());
+      all.put(new Rendering(file.path(), bases, unread), values);
+    }
   }
 
   /**
@@ -197,19 +220,5 @@ public final class HelmReader {
         .map(each -> each.written("alias").orElse(part.name()))
         .findFirst()
         .or(() -> Optional.of(part.name()).filter(any -> inside));
-  }
-
-  private static Rendering over(String source, String... bases) {
-    return new Rendering(source, Set.of(bases), List.of());
-  }
-
-  private HelmValues withFile(HelmValues values, Optional<SourceFile> file) {
-    return file.flatMap(files::read).map(values::overriddenBy).orElse(values);
-  }
-
-  private HelmValues below(HelmValues values, String key, Optional<SourceFile> file) {
-    return file.flatMap(files::read)
-        .map(content -> values.overriddenBelow(key, content))
-        .orElse(values);
   }
 }

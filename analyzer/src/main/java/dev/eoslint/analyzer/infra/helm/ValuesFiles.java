@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.config.Stages;
 import dev.eoslint.analyzer.config.spring.SpringEnvironment;
 import dev.eoslint.analyzer.source.Folders;
 import dev.eoslint.analyzer.source.SourceFile;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -24,6 +25,10 @@ final class ValuesFiles {
   /** The chart's own parts, and values that only try it out. */
   private static final Set<String> OTHER_FOLDERS =
       Set.of("templates", "crds", "files", "ci", "test", "tests", "examples");
+
+  /** These do not narrow down where a file applies. */
+  private static final Set<String> GENERAL_WORDS =
+      Set.of("values", "yaml", "yml", "common", "shared", "base", "global", "default", "defaults");
 
   private final ConfigurationFiles files;
   private final List<HelmChart> charts;
@@ -46,11 +51,12 @@ final class ValuesFiles {
     }
     boolean calledValues = Stages.wordsOf(path.toLowerCase(Locale.ROOT)).contains("values");
     if (around.isPresent()) {
-      return around.filter(chart -> calledValues || fits(file, chart));
+      return around.filter(chart -> calledValues || knownShare(file, chart) >= 0.5);
     } else if (!calledValues && !Stages.isStage(path)) {
       return Optional.empty();
     }
-    List<HelmChart> fitting = charts.stream().filter(chart -> fits(file, chart)).toList();
+    List<HelmChart> fitting =
+        charts.stream().filter(chart -> knownShare(file, chart) > 2 / 3.0).toList();
     List<HelmChart> named = fitting.stream().filter(chart -> path.contains(chart.name())).toList();
     List<HelmChart> nearest =
         Stages.nearest(named.isEmpty() ? fitting : named, HelmChart::folder, path);
@@ -58,9 +64,33 @@ final class ValuesFiles {
   }
 
   /** The values of another chart, such as the database's, have keys that this one does not know. */
-  private boolean fits(SourceFile file, HelmChart chart) {
-    List<String> own = keysIn(file).toList();
-    return !own.isEmpty() && keys.computeIfAbsent(chart, this::keysOf).containsAll(own);
+  private double knownShare(SourceFile file, HelmChart chart) {
+    List<String> own = keysIn(file).filter(key -> !key.equals("global")).toList();
+    return (double) own.stream().filter(keys.computeIfAbsent(chart, this::keysOf)::contains).count()
+        / Math.max(own.size(), 1);
+  }
+
+  /**
+   * Returns the files that are passed together with {@code file}, ending with it. No file lists
+   * them, but by convention {@code values-prod-eu} refines {@code values-prod}, and that {@code
+   * values-common}.
+   */
+  static List<SourceFile> layersUpTo(SourceFile file, List<SourceFile> all) {
+    Set<String> scope = scopeOf(file);
+    return all.stream()
+        .filter(
+            other ->
+                other.equals(file)
+                    || (scope.containsAll(scopeOf(other)) && !scope.equals(scopeOf(other))))
+        .filter(other -> !Stages.isProduction(other.path()) || Stages.isProduction(file.path()))
+        .sorted(Comparator.comparingInt(other -> scopeOf(other).size()))
+        .toList();
+  }
+
+  private static Set<String> scopeOf(SourceFile file) {
+    return Stages.wordsOf(file.path()).stream()
+        .filter(word -> !GENERAL_WORDS.contains(word))
+        .collect(Collectors.toSet());
   }
 
   private Set<String> keysOf(HelmChart chart) {

@@ -16,7 +16,7 @@ final class ConfigMaps {
   private static final String NAMESPACE = "metadata.namespace";
 
   private final Map<ConfigMap.Reference, List<ConfigMap>> all;
-  private final Optional<String> namespace;
+  private final ManifestView workload;
   private final String user;
   private final boolean rendered;
   private List<String> alternatives = List.of();
@@ -32,21 +32,16 @@ final class ConfigMaps {
       boolean rendered) {
     this.rendered = rendered;
     this.all = all;
-    this.namespace = workload.written(NAMESPACE);
+    this.workload = workload;
     this.user = user;
   }
 
   Optional<ConfigMap> find(String kind, Optional<String> name) {
     List<ConfigMap> named =
         name.map(known -> all.get(new ConfigMap.Reference(kind, known))).orElse(List.of());
-    List<ConfigMap> inNamespace =
-        named.stream()
-            .filter(
-                each ->
-                    namespace.isPresent() && each.manifest().written(NAMESPACE).equals(namespace))
-            .toList();
     List<ConfigMap> nearest =
-        Stages.nearest(inNamespace.isEmpty() ? named : inNamespace, ConfigMap::path, user);
+        Stages.nearest(
+            sharing(KubernetesReader.AFFIXES, sharing(NAMESPACE, named)), ConfigMap::path, user);
     List<String> paths = new ArrayList<>(nearest.stream().map(ConfigMap::path).distinct().toList());
     // If the repository only has the one for development, production gets its own elsewhere.
     boolean unseen =
@@ -65,5 +60,15 @@ final class ConfigMaps {
   /** Returns the files of the widest choice that was left open so far. */
   List<String> alternatives() {
     return alternatives;
+  }
+
+  /** Returns those that have the workload's value of a key, or else all. */
+  private List<ConfigMap> sharing(String key, List<ConfigMap> maps) {
+    Optional<String> own = workload.written(key);
+    List<ConfigMap> same =
+        maps.stream()
+            .filter(each -> own.isPresent() && each.manifest().written(key).equals(own))
+            .toList();
+    return same.isEmpty() ? maps : same;
   }
 }

@@ -40,6 +40,9 @@ public final class KubernetesReader {
   /** The section of a generated ConfigMap whose values are the paths of files in the tree. */
   public static final String GENERATED_FILES = "generatedFiles.";
 
+  /** The key under which a rendered manifest has the prefixes and suffixes of its name. */
+  public static final String AFFIXES = "generatedAffixes";
+
   private static final String NAME = "metadata.name";
   private static final Set<String> SCALED_KINDS = ApiTables.names("kubernetes-scaled-kinds");
 

@@ -21,14 +21,22 @@ import java.util.stream.Stream;
  * @param complete whether the manifest shows all variables
  */
 record PodVariables(ConfigMaps configMaps, Map<String, Value> possible, boolean complete) {
+  private static final String PROFILES = "SPRING_PROFILES_ACTIVE";
 
   Map<String, List<Value>> of(ManifestView container, Optional<Value> hostName) {
     ContainerVariables variables = new ContainerVariables();
     possible.forEach(variables::setPerhaps);
     for (ManifestView source : container.items("envFrom")) {
+      Optional<String> configMap = source.written("configMapRef.name");
+      // A ConfigMap that is kept elsewhere is a usual place for the profiles.
+      if (configMap.isPresent()
+          && configMaps.find(ConfigMap.KIND, configMap).isEmpty()
+          && !variables.isSet(PROFILES)) {
+        variables.setPerhaps(PROFILES, Value.unknown(source.entries().get(0).site()));
+      }
       String prefix = source.text("prefix").orElse("");
       configMaps
-          .find(ConfigMap.KIND, source.written("configMapRef.name"))
+          .find(ConfigMap.KIND, configMap)
           .or(() -> configMaps.find(ConfigMap.SECRET, source.written("secretRef.name")))
           .ifPresent(
               map ->

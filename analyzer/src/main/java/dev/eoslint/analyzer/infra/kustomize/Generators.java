@@ -5,12 +5,21 @@ import dev.eoslint.analyzer.config.ConfigReaders;
 import dev.eoslint.analyzer.config.ConfigurationFiles;
 import dev.eoslint.analyzer.config.ValueStyle;
 import dev.eoslint.analyzer.infra.kubernetes.KubernetesReader;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.Folders;
+import dev.eoslint.analyzer.source.SourceFile;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Makes the ConfigMaps and Secrets that the kustomization in {@code folder} generates. */
-record Generators(ConfigurationFiles files, String folder) {
+/**
+ * Makes the ConfigMaps and Secrets that the kustomization in {@code folder} generates.
+ *
+ * @param unread is told of each file of variables that a ConfigMap lacks. That of a Secret is
+ *     seldom committed
+ */
+record Generators(ConfigurationFiles files, String folder, Consumer<Site> unread) {
 
   /** Adds those of a kustomization to its resources, or changes the ones of its bases. */
   void apply(Node kustomization, List<Resource> resources) {
@@ -29,6 +38,10 @@ record Generators(ConfigurationFiles files, String folder) {
     }
     Node manifest =
         new Node(List.of(name.withKey("kind").withValue(kind), name.withKey(Resource.NAME)));
+    generator.scalars("envs").stream()
+        .filter(path -> kind.equals("ConfigMap") && fileAt(path).isEmpty())
+        .map(ConfigEntry::site)
+        .forEach(unread);
     variablesOf(generator).forEach(entry -> manifest.put(entry.withKey(section + entry.key())));
     // A file is written as PATH or as NAME=PATH.
     for (ConfigEntry item : generator.scalars("files")) {
@@ -52,7 +65,7 @@ record Generators(ConfigurationFiles files, String folder) {
   private Stream<ConfigEntry> variablesOf(Node generator) {
     Stream<ConfigEntry> fromFiles =
         Stream.concat(generator.entry("env").stream(), generator.scalars("envs").stream())
-            .flatMap(path -> Folders.resolve(folder, path.value()).flatMap(files::file).stream())
+            .flatMap(path -> fileAt(path).stream())
             .flatMap(file -> ConfigReaders.properties().read(files.text(file)).entries());
     return Stream.concat(
         fromFiles, generator.scalars("literals").stream().flatMap(Generators::literal));
@@ -69,5 +82,9 @@ record Generators(ConfigurationFiles files, String folder) {
                 item.keySite(),
                 item.valueSite(),
                 ValueStyle.QUOTED));
+  }
+
+  private Optional<SourceFile> fileAt(ConfigEntry path) {
+    return Folders.resolve(folder, path.value()).flatMap(files::file);
   }
 }

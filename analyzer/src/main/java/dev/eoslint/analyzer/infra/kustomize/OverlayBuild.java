@@ -65,7 +65,7 @@ final class OverlayBuild {
       Stream.of("resources", "bases")
           .flatMap(key -> kustomization.scalars(key).stream())
           .forEach(path -> resources.addAll(resourcesAt(path)));
-      new Generators(files, file.folder()).apply(kustomization, resources);
+      new Generators(files, file.folder(), unrendered::add).apply(kustomization, resources);
       for (ConfigEntry path : kustomization.scalars("components")) {
         kustomizationAt(path)
             .ifPresentOrElse(

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.infra.kustomize;
 
 import dev.eoslint.analyzer.config.ConfigEntry;
+import dev.eoslint.analyzer.infra.kubernetes.KubernetesReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -36,6 +37,13 @@ final class Resource {
 
   void rename(String prefix, String suffix) {
     names.add(prefix + names.get(names.size() - 1) + suffix);
+    manifest
+        .entry(NAME)
+        .ifPresent(
+            name ->
+                manifest.put(
+                    name.withKey(KubernetesReader.AFFIXES)
+                        .withValue(prefix + manifest.text(KubernetesReader.AFFIXES) + suffix)));
   }
 
   /** Returns whether the {@code target} of a patch means this resource. */

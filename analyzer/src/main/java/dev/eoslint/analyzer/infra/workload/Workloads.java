@@ -18,9 +18,7 @@ public final class Workloads {
   /** Returns the workloads that {@code parts} describe. */
   public static List<Workload> assembled(List<Workload> parts) {
     Workloads workloads = new Workloads();
-    parts.stream()
-        .filter(Workload::isComplete)
-        .forEach(part -> workloads.complete.merge(key(part), part, Workload::merge));
+    parts.stream().filter(Workload::isComplete).forEach(workloads::add);
     parts.stream().filter(part -> !part.isComplete()).forEach(workloads::attach);
     List<Workload> all = new ArrayList<>(workloads.complete.values());
     all.addAll(workloads.incomplete.values());
@@ -28,12 +26,15 @@ public final class Workloads {
   }
 
   /** Two whole manifests of one name are alternatives, while Compose files add to each other. */
+  private void add(Workload part) {
+    complete.merge(
+        part.platform() == Platform.KUBERNETES ? String.valueOf(complete.size()) : key(part),
+        part,
+        Workload::merge);
+  }
+
   private static String key(Workload workload) {
-    String form =
-        workload.platform() == Platform.KUBERNETES && workload.isComplete()
-            ? workload.declaration() + workload.rendering().source()
-            : "";
-    return String.join("\n", workload.platform().name(), workload.scope(), workload.name(), form);
+    return String.join("\n", workload.platform().name(), workload.scope(), workload.name());
   }
 
   private void attach(Workload part) {
@@ -41,7 +42,7 @@ public final class Workloads {
     if (owners.isEmpty()) {
       incomplete.merge(key(part), part, Workload::merge);
     }
-    owners.forEach(owner -> complete.put(key(owner), owner.merge(part)));
+    complete.replaceAll((key, each) -> owners.contains(each) ? each.merge(part) : each);
   }
 
   private List<Workload> ownersOf(Workload part) {
