@@ -232,6 +232,17 @@ final class EnvironmentsTest {
   }
 
   @Test
+  void secretThatIsNotRenderedMayOverrideThePackagedValue() throws IOException {
+    write(PACKAGED, project.read(PACKAGED) + "KEY=true");
+    write("chart/Chart.yaml", "name: rentals");
+    write("chart/values.yaml", "secrets: {VARIABLE: 'false'}");
+    write("chart/templates/app.yaml", deployment("", "envFrom: [{secretRef: {name: own}}]"));
+
+    assertThat(project.findings(GATE)).isEmpty();
+    assertThat(project.run("--show-gaps").toString()).contains("chart/values.yaml:1");
+  }
+
+  @Test
   void umbrellaChartOverridesAChartBesideIt() throws IOException {
     addChart("{{ .Values.auto }}");
     write(

@@ -109,7 +109,7 @@ final class ListenerVariants {
             NONE,
             "enable.auto.commit is true",
             property("spring.kafka.consumer.enable-auto-commit=true")),
-        new Variant("profile reads uncommitted", UNKNOWN, "profiles differ")
+        new Variant("profile reads uncommitted", AT_LEAST_ONCE, "activates the profile 'fast'")
             .withFile(
                 RESOURCES + "application-fast.properties",
                 "spring.kafka.consumer.isolation-level=read_uncommitted\n"),

@@ -90,7 +90,7 @@ public final class MisspelledGuaranteeKey implements Rule {
   private static Optional<FixIntent> intent(
       ConfiguredClient client, Setting setting, String meant) {
     // A framework's default for the isolation level wins over what is set for all clients.
-    if (StreamsClient.isShared(setting) && meant.equals(Keys.ISOLATION_LEVEL)) {
+    if (StreamsClient.isCommon(setting) && meant.equals(Keys.ISOLATION_LEVEL)) {
       return Optional.empty();
     }
     FixIntent rename = FixIntent.rename(client.client(), setting, meant);

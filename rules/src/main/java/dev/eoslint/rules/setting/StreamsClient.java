@@ -15,8 +15,7 @@ import java.util.stream.Stream;
  */
 public final class StreamsClient {
 
-  private static final List<String> SHARED_IN_SPRING =
-      List.of("spring.kafka.properties.", "spring.kafka.consumer.", "spring.kafka.producer.");
+  private static final String COMMON_OF_SPRING = "spring.kafka.properties.";
 
   private final StreamsClientKind kind;
   private final ProcessingGuarantee guarantee;
@@ -47,7 +46,13 @@ public final class StreamsClient {
 
   /** Returns whether plain clients read a setting too, so that it need not be meant for Streams. */
   public static boolean isShared(Setting setting) {
-    return SHARED_IN_SPRING.stream().anyMatch(setting.spelling()::startsWith);
+    return Stream.of(COMMON_OF_SPRING, "spring.kafka.consumer.", "spring.kafka.producer.")
+        .anyMatch(setting.spelling()::startsWith);
+  }
+
+  /** Returns whether a setting is among those that Spring Boot gives to clients of every role. */
+  public static boolean isCommon(Setting setting) {
+    return setting.spelling().startsWith(COMMON_OF_SPRING);
   }
 
   /** Returns the client as rules on settings see it. */

@@ -18,7 +18,7 @@ final class HelmVariables {
   private static final Pattern LIST_ITEM =
       Pattern.compile("(?i)((?:.*\\.)?[\\w-]*env[\\w-]*\\[\\d+])\\.name");
   private static final Pattern MAP_ENTRY =
-      Pattern.compile("(?:.*\\.)?(?i:[\\w-]*env[\\w-]*)\\.([A-Z_][A-Z0-9_]*)");
+      Pattern.compile("(?:.*\\.)?(?i:[\\w-]*(?:env|secret|config)[\\w-]*)\\.([A-Z_][A-Z0-9_]*)");
 
   private HelmVariables() {}
 
