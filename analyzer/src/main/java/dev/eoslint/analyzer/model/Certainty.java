@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.model;
 
-
 /** How sure the value of a setting is, from the strongest to the weakest. */
 @Internal
 public enum Certainty {
