@@ -242,6 +242,37 @@ final class EnvironmentsTest {
     assertThat(project.run("--show-gaps").toString()).contains("chart/values.yaml:1");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "VARIABLE: {{ .Values.own.VARIABLE | b64enc }}",
+        "{{- range $k, $v := .Values.own }}~  {{ $k }}: {{ $v | b64enc | quote }}~  {{- end }}"
+      })
+  void chartCanEncodeASettingForItsSecret(String data) throws IOException {
+    write("chart/Chart.yaml", "name: rentals");
+    write("chart/values.yaml", "own: {VARIABLE: 'true'}");
+    write("chart/templates/app.yaml", deployment("", "envFrom: [{secretRef: {name: own}}]"));
+    write("chart/templates/secret.yaml", "kind: Secret~metadata: {name: own}~data:~  " + data);
+
+    assertThat(project.findings(GATE)).containsExactly("chart/values.yaml" + AUTO_COMMITS);
+  }
+
+  @Test
+  void unknownLocationMayLoadAnyMountedFile() throws IOException {
+    write(PACKAGED, project.read(PACKAGED) + "KEY=true");
+    write(
+        "k8s/app.yaml",
+        deployment(
+            "",
+            "args: ['--spring.config.import=$(FILE)']~          volumeMounts: [{name: own, mountPath: /mnt}]~      volumes: [{name: own, configMap: {name: own}}]"));
+    write(
+        "k8s/map.yaml",
+        "kind: ConfigMap~metadata: {name: own}~data:~  kafka.yml: |~    KEY: false");
+
+    assertThat(project.findings(GATE)).isEmpty();
+    assertThat(project.run("--show-gaps").toString()).contains("k8s/map.yaml:5");
+  }
+
   @Test
   void umbrellaChartOverridesAChartBesideIt() throws IOException {
     addChart("{{ .Values.auto }}");

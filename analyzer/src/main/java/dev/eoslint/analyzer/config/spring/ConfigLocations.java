@@ -24,6 +24,11 @@ final class ConfigLocations {
           "spring.config.import",
           "micronaut.config.files");
 
+  /**
+   * An expression that is not understood, for the values of a file that may or may not be loaded.
+   */
+  private static final String UNKNOWN = "#{unknown}";
+
   private static final int PACKAGED = 0;
   private static final int BESIDE_SOURCES = 1;
   private static final int MOUNTED = 2;
@@ -55,6 +60,10 @@ final class ConfigLocations {
                       .textByDefault()
                       .ifPresentOrElse(this::addNamed, () -> hasUnseenLocation = true));
     }
+    boolean mayLoadAnyMount =
+        PROPERTIES.stream()
+            .flatMap(property -> variables.ofProperty(property).stream())
+            .anyMatch(value -> value.textByDefault().isEmpty());
     // A location that is not at hand is often a copy of the packaged file in the image.
     boolean replaced =
         variables.ofProperty(REPLACING).flatMap(Value::text).isPresent()
@@ -68,6 +77,12 @@ final class ConfigLocations {
         addAttached(file, STATED, layers.size() + 1);
       } else if (file.loading() == Loading.IMPORTED) {
         addAttached(file, PACKAGED, layers.size() + 1);
+      } else if (mayLoadAnyMount && !SpringEnvironment.reads(file.name())) {
+        addAttached(
+            new AttachedFile(
+                "application.yml", "", file.loading(), file.content().mapValues(any -> UNKNOWN)),
+            lastNamed + 1,
+            0);
       } else if (hasUnseenLocation || (file.loading() == Loading.BY_DEFAULT && !replaced)) {
         addAttached(file, MOUNTED, 0);
       }

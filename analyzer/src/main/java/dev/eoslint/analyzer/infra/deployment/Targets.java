@@ -85,9 +85,7 @@ record Targets(ApplicationModule module, List<Workload> all) {
     List<Target> distinct =
         byWorkload.stream().map(Target::name).distinct().count() == targets.size()
             ? byWorkload
-            : qualified(
-                targets,
-                workload -> workload.displayName() + " in " + workload.rendering().source());
+            : qualified(targets, workload -> workload.rendering().source());
     return distinct.stream()
         .sorted(
             Comparator.comparing((Target each) -> !Stages.isProduction(each.name()))

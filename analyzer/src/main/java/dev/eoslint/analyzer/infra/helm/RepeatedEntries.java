@@ -4,7 +4,9 @@ import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.infra.workload.EntryValues;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.SourceText;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -21,7 +23,7 @@ record RepeatedEntries(HelmTemplate template) {
           "\\{\\{-?\\s*+range\\s++(?:(?:(?<key>\\$\\w++)\\s*+,\\s*+)?(?<value>\\$\\w++)\\s*+:=\\s*+)?(?<name>\\$?\\.[\\w.]*+)\\s*+-?}}");
   private static final Pattern OUTPUT =
       Pattern.compile(
-          "\\{\\{-?\\s*+(?:(?:quote|tpl)\\s++)?([$.][\\w.]*+)(?:\\s++\\$)?(?:\\s*+\\|\\s*+(?:s?quote|toString)){0,2}\\s*+-?}}");
+          "\\{\\{-?\\s*+(?:(?:quote|tpl)\\s++)?([$.][\\w.]*+)(?:\\s++\\$)?(?:\\s*+\\|\\s*+(?:s?quote|toString|b64enc)){0,3}\\s*+-?}}");
 
   /** Returns the entries with each such loop replaced by its output. Other loops stay open. */
   List<ConfigEntry> unrolled(List<ConfigEntry> written) {
@@ -109,6 +111,13 @@ record RepeatedEntries(HelmTemplate template) {
   private static Optional<ConfigEntry> valueOf(String action, Map<String, ConfigEntry> scope) {
     return Optional.of(OUTPUT.matcher(action))
         .filter(Matcher::matches)
-        .map(name -> scope.get(name.group(1)));
+        .map(name -> scope.get(name.group(1)))
+        .map(
+            value ->
+                action.contains("b64enc")
+                    ? value.withValue(
+                        Base64.getEncoder()
+                            .encodeToString(value.value().getBytes(StandardCharsets.UTF_8)))
+                    : value);
   }
 }

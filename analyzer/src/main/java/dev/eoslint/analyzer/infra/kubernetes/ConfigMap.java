@@ -4,7 +4,6 @@ import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.ConfigFile;
 import dev.eoslint.analyzer.config.ConfigurationFiles;
 import dev.eoslint.analyzer.config.ValueStyle;
-import dev.eoslint.analyzer.config.spring.ProfileActivation;
 import dev.eoslint.analyzer.infra.workload.ContainerVariables;
 import dev.eoslint.analyzer.infra.workload.InstanceVariables;
 import dev.eoslint.analyzer.infra.workload.ManifestView;
@@ -18,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The manifest of a ConfigMap or a Secret. */
@@ -26,6 +26,9 @@ record ConfigMap(ManifestView manifest) {
   static final String SECRET = "Secret";
 
   private static final String DATA = "data.";
+  private static final Pattern CHOOSES_FILES =
+      Pattern.compile("(?i)spring[._](?:profiles|config)[._]");
+  private static final Pattern ENCODING = Pattern.compile("\\|\\s*b64enc");
 
   /** How a workload refers to one. In a chart, the name is still a template. */
   record Reference(String kind, String name) {}
@@ -54,14 +57,11 @@ record ConfigMap(ManifestView manifest) {
    * Reports quote values, so of a Secret's variables only those that decide a guarantee are read.
    */
   void setVariable(String name, ConfigEntry entry, ContainerVariables variables) {
-    Optional.of(entry)
+    decoded(entry)
         .filter(
-            any ->
+            text ->
                 !isGenerated(entry)
-                    && (!isSecret()
-                        || LibraryName.GUARANTEE_KEY.matches(name)
-                        || ProfileActivation.isBy(name)))
-        .flatMap(this::decoded)
+                    && (!isSecret() || decidesGuarantee(name) || decidesGuarantee(text.value())))
         .ifPresentOrElse(
             text -> variables.setAsWritten(name, text, manifest),
             () -> variables.setPerhaps(name, Value.unknown(entry.site())));
@@ -84,6 +84,10 @@ record ConfigMap(ManifestView manifest) {
                             Notice.Level.INCOMPLETE, entry.site(), "This file cannot be read."))));
   }
 
+  private static boolean decidesGuarantee(String text) {
+    return LibraryName.GUARANTEE_KEY.matches(text) || CHOOSES_FILES.matcher(text).find();
+  }
+
   private boolean isSecret() {
     return reference().kind().equals(SECRET);
   }
@@ -95,6 +99,8 @@ record ConfigMap(ManifestView manifest) {
   private Optional<ConfigEntry> decoded(ConfigEntry entry) {
     if (!isSecret() || !entry.key().startsWith(DATA)) {
       return Optional.of(entry);
+    } else if (ENCODING.matcher(entry.value()).find()) {
+      return Optional.of(entry.withValue(ENCODING.matcher(entry.value()).replaceAll("")));
     }
     try {
       String text =
