@@ -60,6 +60,7 @@ record ScratchProject(Path root) {
         metadata: {name: orders}
         spec:
           replicas: %s
+          strategy: {type: Recreate}
           template:
             spec:
               containers:
