@@ -54,6 +54,9 @@ final class EnvironmentsTest {
             + "] a leader is elected\n"
             + Repositories.PREFIX);
     assertThat(project.findings(GATE)).isEmpty();
+
+    project.move("k8s/prod/app.yaml", "k8s/local/app.yaml");
+    assertThat(project.findings(GATE)).isEmpty();
   }
 
   @ParameterizedTest

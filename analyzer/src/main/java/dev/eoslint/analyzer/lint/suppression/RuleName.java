@@ -19,6 +19,8 @@ public record RuleName(String name, Site site, List<String> rules) {
 
   /** Returns whether it stands for the findings of {@code rule}. */
   public boolean accepts(String rule) {
-    return rules.contains(rule) || rules.contains(SiblingRules.generalOf(rule));
+    return rules.contains(rule)
+        || rules.contains(SiblingRules.generalOf(rule))
+        || rules.contains(SiblingRules.graverThan(rule));
   }
 }

@@ -23,4 +23,14 @@ public final class SiblingRules {
   public static String generalOf(String rule) {
     return GENERAL.getOrDefault(rule, rule);
   }
+
+  /**
+   * Returns the rule that reports the same mistake once its harm is evident, or else {@code rule}.
+   * A reason that holds for replicas also holds if only development turns out to have them.
+   */
+  static String graverThan(String rule) {
+    return rule.equals("hardcoded-transactional-id")
+        ? "fixed-transactional-id-with-replicas"
+        : rule;
+  }
 }
