@@ -204,6 +204,10 @@ final class OverlayBuild {
 
   private List<Node> nodesOf(SourceFile file) {
     read.add(file.path());
+    files
+        .read(file)
+        .filter(content -> !content.complete())
+        .ifPresent(any -> unrendered.add(Site.startOf(file.path())));
     return files.documents(file).map(each -> new Node(each.entries())).toList();
   }
 }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -101,6 +102,14 @@ final class OverlayTest {
         .extracting(Site::file)
         .containsExactly("prod/kustomization.yaml");
     assertThat(valuesAt(ENV, instruction)).isEqualTo("A 1 B 2");
+  }
+
+  @Test
+  void malformedPatchIsNotTakenForAnEmptyOne() {
+    tree.with("prod/patch.yaml", "spec: [");
+
+    assertThat(overlay("patches: [{path: patch.yaml}]").rendering().unrendered())
+        .containsExactly(Site.startOf("prod/patch.yaml"));
   }
 
   private String valuesAt(String key, String instruction) {
