@@ -369,6 +369,15 @@ final class EnvironmentsTest {
         .doesNotContain("'prod-25' was not checked");
   }
 
+  @Test
+  void earlierStagesGiveWayToProductionAtTheLimit() throws IOException {
+    for (int team = 10; team <= 25; team++) {
+      write("k8s/a-qa-" + team + "/app.yaml", deployment("", ""));
+    }
+
+    assertThat(project.run("--show-gaps").toString()).contains("'a-qa-25' was not checked");
+  }
+
   private void addChart(String autoCommit) throws IOException {
     write("deploy/chart/Chart.yaml", "name: rentals");
     write("deploy/chart/values.yaml", "auto: false");

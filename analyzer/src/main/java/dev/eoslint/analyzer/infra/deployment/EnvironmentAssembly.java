@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.infra.workload.Workload.Platform;
 import dev.eoslint.analyzer.infra.workload.WorkloadContainer;
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.Deployment;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -112,26 +113,20 @@ record EnvironmentAssembly(
 
   private Map<String, Set<String>> unset(ApplicationModule module, Target target) {
     Map<String, Set<String>> unset = new HashMap<>();
-    matched.forEach(
-        (workload, runs) -> {
-          if (target.inProduction() && runs.equals(module)) {
-            workload
-                .containers()
-                .forEach(
-                    container ->
-                        container
-                            .variables()
-                            .forEach(
-                                (name, values) ->
-                                    values.stream()
-                                        .flatMap(value -> value.origins().stream())
-                                        .forEach(
-                                            site ->
-                                                unset
-                                                    .computeIfAbsent(name, first -> new HashSet<>())
-                                                    .add(site.file()))));
-          }
-        });
+    List<Workload> siblings =
+        matched.entrySet().stream()
+            .filter(each -> target.inProduction() && each.getValue().equals(module))
+            .map(Map.Entry::getKey)
+            .toList();
+    for (WorkloadContainer container : containers(module, siblings)) {
+      for (Map.Entry<String, List<Value>> variable : container.variables().entrySet()) {
+        Set<String> files = unset.computeIfAbsent(variable.getKey(), first -> new HashSet<>());
+        variable.getValue().stream()
+            .flatMap(value -> value.origins().stream())
+            .map(Site::file)
+            .forEach(files::add);
+      }
+    }
     containers(module, target.workloads())
         .forEach(container -> unset.keySet().removeAll(container.variables().keySet()));
     return unset;

@@ -79,7 +79,7 @@ record Targets(ApplicationModule module, List<Workload> all) {
     return new Target(nameOf(group.get(0)), stageOf(group.get(0)), true, group, List.of());
   }
 
-  /** Gives namesakes distinct names, and puts production first. */
+  /** Gives namesakes distinct names, and puts production first and the earlier stages last. */
   static List<Target> ordered(List<Target> targets) {
     List<Target> byWorkload = qualified(targets, Workload::displayName);
     List<Target> distinct =
@@ -89,6 +89,7 @@ record Targets(ApplicationModule module, List<Workload> all) {
     return distinct.stream()
         .sorted(
             Comparator.comparing((Target each) -> !Stages.isProduction(each.name()))
+                .thenComparing(each -> !mayBeProduction(each.stage()))
                 .thenComparing(Target::name))
         .toList();
   }
