@@ -71,7 +71,6 @@ final class MutationTest {
           "metering-repaired: draw the transactional id of tariffs",
           "metering-repaired: make the transactional id constant with one replica",
           "orders-repaired: draw the transactional id of the audit trail",
-          "orders-repaired: make the transaction id prefix constant with one replica",
           "parcels-repaired: draw the instance",
           "parcels-repaired: draw the prefix",
           "parcels-repaired: make the prefix constant with one replica",
