@@ -378,6 +378,47 @@ final class EnvironmentsTest {
     assertThat(project.run("--show-gaps").toString()).contains("'a-qa-25' was not checked");
   }
 
+  @Test
+  void namespacesTellManifestsOfOneFolderApart() throws IOException {
+    write("k8s/a.yaml", deployment("", "").replace("rentals}", "rentals, namespace: prod}"));
+    write(
+        "k8s/b.yaml",
+        deployment("", "env: [{name: VARIABLE, value: 'true'}]")
+            .replace("rentals}", "rentals, namespace: dev}"));
+    assertThat(project.findings(GATE)).isEmpty();
+
+    project.replace("k8s/b.yaml", "dev", "qa");
+    assertThat(project.findings(GATE)).containsExactly("k8s/b.yaml" + AUTO_COMMITS);
+  }
+
+  @Test
+  void fileNamedForDevelopmentNeitherMakesNorHidesAMistake() throws IOException {
+    write(
+        "compose.dev.yaml",
+        "services:~  rentals: {image: bikes/rentals, environment: [VARIABLE=true]}");
+    assertThat(project.findings(GATE)).isEmpty();
+
+    project.replace("compose.dev.yaml", "true", "false");
+    write(PACKAGED, project.read(PACKAGED) + "KEY=true");
+    assertThat(project.findings(GATE)).containsExactly(PACKAGED + AUTO_COMMITS);
+  }
+
+  @Test
+  void idsOfTwoServicesClashOnlyWithinAStage() throws IOException {
+    String single =
+        deployment(
+            "strategy: {type: Recreate}",
+            "env: [{name: SPRING_KAFKA_PRODUCER_TRANSACTION_ID_PREFIX, value: tx-}]");
+    write("k8s/prod/rentals.yaml", single);
+    write("k8s/staging/repairs.yaml", single.replace("rentals", "repairs"));
+    assertThat(project.findings(GATE)).isEmpty();
+
+    write("k8s/qa/rentals.yaml", deployment("", ""));
+    write("k8s/staging/rentals.yaml", single);
+    assertThat(project.findings(GATE))
+        .contains("k8s/staging/rentals.yaml transactional-id-reused-across-files");
+  }
+
   private void addChart(String autoCommit) throws IOException {
     write("deploy/chart/Chart.yaml", "name: rentals");
     write("deploy/chart/values.yaml", "auto: false");

@@ -168,7 +168,8 @@ public final class ApplicationReader {
     notices.addAll(sources.notices());
     notices.addAll(stated.notes());
     notices.addAll(deployments.errors());
-    notices.addAll(untied.errors(models.all()));
+    notices.addAll(
+        new IneffectiveFiles(workspace, deployments, application, untied).errors(models.all()));
     aboutKafka
         .values()
         .forEach(content -> notices.addAll(deployments.withoutGaps(content.notices())));

@@ -9,12 +9,10 @@ import dev.eoslint.analyzer.config.spring.ProfileActivation;
 import dev.eoslint.analyzer.config.spring.SpringEnvironment;
 import dev.eoslint.analyzer.infra.deployment.Deployments;
 import dev.eoslint.analyzer.infra.deployment.Environment;
-import dev.eoslint.analyzer.infra.deployment.StatedFile;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.AssumedSettings;
 import dev.eoslint.analyzer.model.Client;
-import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Environments;
 import dev.eoslint.analyzer.model.IgnoredSetting;
@@ -22,11 +20,8 @@ import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.MainSetting;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.Site;
-import dev.eoslint.analyzer.project.AnalysisUnit;
-import dev.eoslint.analyzer.project.AnalysisUnits;
 import dev.eoslint.analyzer.project.Modules;
 import dev.eoslint.analyzer.source.FileKind;
-import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceText;
 import java.util.ArrayList;
@@ -57,9 +52,6 @@ final class UntiedConfiguration {
           FileKind.SHELL);
 
   private static final Pattern OWN_SETTINGS = Pattern.compile("\\.?eoslint\\.ya?ml");
-
-  /** A framework takes these, even if this application has no client for them. */
-  private static final Pattern FRAMEWORK_KEY = Pattern.compile("(?i)(?:spring|mp|quarkus)[._].*");
 
   private final Workspace workspace;
   private final Deployments deployments;
@@ -124,51 +116,15 @@ final class UntiedConfiguration {
     return all;
   }
 
-  /** Returns an error for each named file whose Kafka settings are all without effect. */
-  List<Notice> errors(Set<AnalysisUnit> analyzed) {
-    Set<String> effective =
-        deployments.stated().stream()
-            .filter(file -> tied.containsKey(file.entry().file()))
-            .flatMap(StatedFile::keys)
-            .collect(Collectors.toSet());
-    return deployments.stated().stream()
-        .filter(
-            file ->
-                file.keys().findAny().isPresent()
-                    && hasMentions(file)
-                    && isAnalyzed(file, analyzed))
-        .filter(
-            file ->
-                file.keys()
-                    .filter(LibraryName.GUARANTEE_KEY::matches)
-                    .noneMatch(FRAMEWORK_KEY.asMatchPredicate().or(effective::contains)))
-        .map(
-            file ->
-                StatedFile.refusal(
-                    file.entry(),
-                    "no client gets its Kafka settings; name the part that holds them as FILE#KEY"))
-        .toList();
+  /** Returns whether a client gets one of the settings from a file. */
+  boolean reachesClient(String path) {
+    return tied.containsKey(path);
   }
 
-  /** Of a file whose part is named, the rest can be for other applications. */
-  private boolean hasMentions(StatedFile stated) {
-    return !tied.containsKey(stated.entry().file())
-        && mentions.keySet().stream().anyMatch(file -> file.path().equals(stated.entry().file()))
-        && (stated.entry().key().isEmpty()
-            || stated.keys().anyMatch(LibraryName.GUARANTEE_KEY::matches));
-  }
-
-  /**
-   * A run on some paths leaves out applications, and a client that is not understood may get any
-   * key.
-   */
-  private boolean isAnalyzed(StatedFile file, Set<AnalysisUnit> analyzed) {
-    return AnalysisUnits.of(workspace.modules()).stream()
-            .filter(unit -> file.entry().covers(unit.main()) && !analyzed.contains(unit))
-            .noneMatch(unit -> workspace.files().of(unit.classPath()).anyMatch(SourceFile::matters))
-        && application.clients().stream()
-            .filter(client -> file.entry().covers(client.module()))
-            .allMatch(client -> client.configs().stream().allMatch(ClientConfig::complete));
+  /** Returns whether a file names any of the settings, and no client gets one of them. */
+  boolean isWithoutEffect(String path) {
+    return !reachesClient(path)
+        && mentions.keySet().stream().anyMatch(file -> file.path().equals(path));
   }
 
   private Stream<UnattachedSetting> unrendered() {

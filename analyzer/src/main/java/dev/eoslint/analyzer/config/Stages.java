@@ -49,6 +49,14 @@ public final class Stages {
     return Guess.STAGE_WORD.occursIn(name) || Guess.PRODUCTION_WORD.occursIn(name);
   }
 
+  /**
+   * Returns the word that makes {@code name} a stage, such as {@code qa} of {@code qa-eu}, or else
+   * none.
+   */
+  public static String stageWordOf(String name) {
+    return wordsOf(name).stream().filter(Stages::isStage).findFirst().orElse("");
+  }
+
   /** Returns the parts of a path or a name. */
   public static List<String> wordsOf(String path) {
     return List.of(path.split("[/._-]+"));

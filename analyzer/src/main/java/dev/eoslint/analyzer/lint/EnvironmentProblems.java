@@ -20,6 +20,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -65,10 +66,27 @@ final class EnvironmentProblems {
                 model ->
                     problems.get(model).stream()
                         .map(problem -> new Occurrence(rule, problem, model)))
+            .filter(each -> !comparesIdsAcrossStages(each))
             .toList();
     byRule.put(rule.name(), own);
     own.forEach(
         each -> byMistake.computeIfAbsent(each.mistake(), first -> new ArrayList<>()).add(each));
+  }
+
+  /** Production stands in for a stage that an application lacks, but shares no cluster with it. */
+  private boolean comparesIdsAcrossStages(Occurrence found) {
+    Map<ApplicationModule, String> names = models.get(found.model()).environments();
+    return names.size() > 1
+        && MainSetting.judgedBy(found.rule().name())
+            .equals(Optional.of(MainSetting.TRANSACTIONAL_ID))
+        && modulesByPlace(found)
+                .filter(modules -> modules.size() == 1)
+                .map(modules -> names.getOrDefault(modules.get(0), ""))
+                .filter(Stages::isStage)
+                .map(Stages::isProduction)
+                .distinct()
+                .count()
+            > 1;
   }
 
   boolean has(RuleDescription rule) {
@@ -152,6 +170,13 @@ final class EnvironmentProblems {
    * Its own place can be a manifest anywhere, so the clients and flows tell whose problem it is.
    */
   private List<ApplicationModule> modulesOf(Occurrence found) {
+    return modulesByPlace(found)
+        .filter(modules -> !modules.isEmpty())
+        .findFirst()
+        .orElse(List.of());
+  }
+
+  private Stream<List<ApplicationModule>> modulesByPlace(Occurrence found) {
     KafkaApplication application = models.get(found.model()).application();
     return Stream.concat(
             Stream.of(found.problem().site()),
@@ -166,10 +191,7 @@ final class EnvironmentProblems {
                             .filter(flow -> FlowPlaces.bearsOn(place, flow))
                             .map(Flow::module))
                     .distinct()
-                    .toList())
-        .filter(modules -> !modules.isEmpty())
-        .findFirst()
-        .orElse(List.of());
+                    .toList());
   }
 
   private static Problem withSentence(Problem problem, String sentence) {

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * The configuration of an application, once for each profile that it can be deployed with.
  *
  * <p>A packaged Quarkus application runs with the profile {@code prod}. Another profile is taken to
- * be activated on top of that, since whether it replaces {@code prod} is decided at the start.
+ * be activated on top of that, unless a variable selects it and so replaces {@code prod}.
  *
  * @param profiles the default profile first, then the others but those of development and tests
  * @param complete whether no source is known to exist that is not read here
@@ -34,6 +34,7 @@ public record MicroProfileConfig(
 
   private static final String PRODUCTION = "prod";
   private static final String PROFILE = "quarkus.profile";
+  private static final String PARENT_PROFILE = "quarkus.config.profile.parent";
   private static final Pattern NOT_DEPLOYED =
       Pattern.compile("(?i)(.*[-_])?(dev|development|local|tests?|testing|it|ci|e2e)([-_].*)?");
 
@@ -96,15 +97,19 @@ public record MicroProfileConfig(
 
   private static List<String> defaultProfiles(
       ProfiledEntries entries, Map<String, Value> variables) {
-    List<String> selected =
-        view(Optional.empty(), List.of(PRODUCTION), entries, variables)
-            .find(PROFILE)
-            .flatMap(property -> property.value().text())
-            .stream()
+    ProfileProperties packaged = view(Optional.empty(), List.of(PRODUCTION), entries, variables);
+    List<String> named =
+        packaged.find(PROFILE).flatMap(property -> property.value().text()).stream()
             .flatMap(names -> Stream.of(names.split(",")))
             .map(String::strip)
-            .filter(deployed(entries)::containsKey)
+            .filter(name -> !name.isEmpty() && !NOT_DEPLOYED.matcher(name).matches())
             .toList();
+    if (!named.isEmpty()
+        && overrides(variables, List.of()).containsKey(ProfileProperties.variableName(PROFILE))
+        && view(Optional.empty(), named, entries, variables).find(PARENT_PROFILE).isEmpty()) {
+      return named;
+    }
+    List<String> selected = named.stream().filter(deployed(entries)::containsKey).toList();
     return with(List.of(PRODUCTION), selected);
   }
 

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.infra.deployment;
 
+import dev.eoslint.analyzer.config.Stages;
 import dev.eoslint.analyzer.infra.workload.DeployedContainer;
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.CoverageGap;
@@ -7,12 +8,12 @@ import dev.eoslint.analyzer.model.Deployment;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.Notice;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -39,8 +40,8 @@ public record Deployments(
   static final String RESOURCES = "src/main/resources/";
 
   /**
-   * Returns as few combinations as hold every environment: the first of each module, then the
-   * second, and so on. A module that has no more repeats its first.
+   * Returns combinations that hold every environment: the first of each module, then the others by
+   * stage. A module that lacks a stage repeats its first.
    */
   public List<DeploymentEnvironment> combinations() {
     // A generator can mount a copy of a packaged file, which still is in the jar.
@@ -55,31 +56,45 @@ public record Deployments(
                                 .filter(
                                     path -> file.folder().isEmpty() || !path.contains(RESOURCES))))
             .collect(Collectors.toUnmodifiableSet());
-    return IntStream.range(0, environments.values().stream().mapToInt(List::size).max().orElse(1))
-        .mapToObj(
-            rank -> {
-              Map<ApplicationModule, Environment> chosen = new LinkedHashMap<>();
-              environments.forEach(
-                  (module, own) -> chosen.put(module, own.get(rank < own.size() ? rank : 0)));
-              return new DeploymentEnvironment(chosen, sources);
-            })
+    Map<ApplicationModule, Environment> firsts = new LinkedHashMap<>();
+    environments.forEach((module, own) -> firsts.put(module, own.get(0)));
+    Map<Slot, Map<ApplicationModule, Environment>> later = new LinkedHashMap<>();
+    environments.forEach(
+        (module, own) -> {
+          Map<String, Integer> ranks = new HashMap<>();
+          for (Environment each : own.subList(1, own.size())) {
+            String stage = Stages.stageWordOf(each.stage());
+            later
+                .computeIfAbsent(
+                    new Slot(stage, ranks.merge(stage, 1, Integer::sum)),
+                    any -> new LinkedHashMap<>(firsts))
+                .put(module, each);
+          }
+        });
+    return Stream.concat(Stream.of(firsts), later.values().stream())
+        .map(chosen -> new DeploymentEnvironment(chosen, sources))
         .toList();
   }
 
+  /** A module can have several environments of one stage, such as two regions. */
+  private record Slot(String stage, int rank) {}
+
   /**
-   * Returns what runs in any environment, in the order of the sites, once for each of its modules.
+   * Returns what runs in a combination, in the order of the sites, once for each of its modules.
    */
-  public List<Deployment> all() {
-    return runningIn(everyEnvironment());
-  }
-
-  /** Returns the same for one combination. */
   public List<Deployment> in(DeploymentEnvironment combination) {
-    return runningIn(combination.byModule().values().stream());
+    return Stream.concat(
+            others.stream(),
+            combination.byModule().values().stream().flatMap(each -> each.deployments().stream()))
+        .distinct()
+        .sorted(Comparator.comparing(Deployment::site))
+        .toList();
   }
 
-  private List<Deployment> runningIn(Stream<Environment> chosen) {
-    return Stream.concat(others.stream(), chosen.flatMap(each -> each.deployments().stream()))
+  /** Returns the same for all combinations. */
+  public List<Deployment> all() {
+    return combinations().stream()
+        .flatMap(each -> in(each).stream())
         .distinct()
         .sorted(Comparator.comparing(Deployment::site))
         .toList();

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
  * One way in which an application is deployed, such as its Deployment in the overlay {@code prod}.
  *
  * @param name empty if the repository shows no deployment for production
+ * @param stage such as {@code staging}; empty if its name holds none
  * @param variables its environment variables, and with dots the properties of its command line
  * @param unset the variables that only its other environments have, with the files that name them
  * @param attached its files, from the lowest to the highest precedence
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
  */
 public record Environment(
     String name,
+    String stage,
     List<Deployment> deployments,
     Map<String, Value> variables,
     Map<String, Set<String>> unset,
@@ -30,7 +32,7 @@ public record Environment(
 
   static final Environment NONE =
       new Environment(
-          "", List.of(), Map.of(), Map.of(), List.of(), ProfileActivation.OPEN, List.of());
+          "", "", List.of(), Map.of(), Map.of(), List.of(), ProfileActivation.OPEN, List.of());
 
   /** Returns the files of the repository that give it a variable or a file. */
   public Stream<String> sources() {

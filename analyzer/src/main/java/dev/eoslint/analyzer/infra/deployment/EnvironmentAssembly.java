@@ -45,6 +45,7 @@ record EnvironmentAssembly(
             target ->
                 new Environment(
                     target.name(),
+                    target.stage(),
                     deployments(module, target, targets),
                     variables(module, target),
                     unset(module, target),

@@ -8,8 +8,8 @@ import java.util.List;
  *
  * @param stage such as {@code prod}; empty if its path names none
  * @param inProduction whether its workloads show how the application really runs
- * @param workloads one, or the services of one Compose project. Without {@code inProduction}, all
- *     that there are
+ * @param workloads one, or the services of one Compose project. Without {@code inProduction}, those
+ *     that are not named for development
  * @param stated what the user has named on top of them, later ones winning
  */
 record Target(

@@ -61,7 +61,8 @@ record Targets(ApplicationModule module, List<Workload> all) {
             .map(this::targetOf)
             .toList();
     if (targets.isEmpty()) {
-      return List.of(Target.unseen(all));
+      // A plain Compose file may be what production runs, unlike one that is named for development.
+      return List.of(Target.unseen(all.stream().filter(each -> stageOf(each).isEmpty()).toList()));
     }
     // With only earlier stages in the repository, production is known by its packaged files alone.
     Stream<Target> unseen =
@@ -192,7 +193,17 @@ record Targets(ApplicationModule module, List<Workload> all) {
   }
 
   private String stageOf(Workload workload) {
-    return segmentsOf(workload)
+    // A lone manifest is often applied to every stage, whatever namespace it was written for.
+    String namespace = workload.rendering().namespace();
+    Stream<String> ofNamespace =
+        Stream.of(namespace)
+            .filter(
+                any ->
+                    all.stream()
+                        .map(other -> other.rendering().namespace())
+                        .anyMatch(other -> !other.isEmpty() && !other.equals(namespace)))
+            .map(this::nameIn);
+    return Stream.concat(segmentsOf(workload), ofNamespace)
         .filter(name -> Stages.isStage(name.replaceAll("\\d", "")))
         .findFirst()
         .orElse("");
@@ -213,13 +224,14 @@ record Targets(ApplicationModule module, List<Workload> all) {
     return Folders.upwardsFrom(workload.rendering().source()).stream()
         .takeWhile(path -> !(module.root() + "/").startsWith(path + "/"))
         .limit(NAMING_SEGMENTS)
-        .map(path -> withoutOwnName(Folders.name(path)))
-        .map(
-            name ->
-                Stages.wordsOf(name).stream()
-                    .filter(word -> !word.isEmpty() && !FILE_WORDS.contains(word))
-                    .collect(Collectors.joining("-")))
+        .map(path -> nameIn(Folders.name(path)))
         .filter(name -> !name.isEmpty());
+  }
+
+  private String nameIn(String segment) {
+    return Stages.wordsOf(withoutOwnName(segment)).stream()
+        .filter(word -> !word.isEmpty() && !FILE_WORDS.contains(word))
+        .collect(Collectors.joining("-"));
   }
 
   private String withoutOwnName(String segment) {

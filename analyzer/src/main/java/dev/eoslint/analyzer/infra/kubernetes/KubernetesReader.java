@@ -195,7 +195,13 @@ public final class KubernetesReader {
   }
 
   private Rendering renderingOf(ManifestView manifest) {
-    return rendering.orElseGet(() -> new Rendering(fileOf(manifest)));
+    return rendering.orElseGet(
+        () ->
+            new Rendering(
+                fileOf(manifest),
+                Set.of(),
+                List.of(),
+                manifest.written("metadata.namespace").orElse("")));
   }
 
   private static String fileOf(ManifestView manifest) {

@@ -112,6 +112,10 @@ final class OverlayBuild {
   private void patch(Node item, List<Resource> resources) {
     Node target = item.moved("target", "");
     boolean hasTarget = !target.entries().isEmpty();
+    if (!Resource.understands(target)) {
+      unrendered.add(target.entries().get(0).site());
+      return;
+    }
     for (Node patch : patchesOf(item)) {
       List<Resource> selected =
           resources.stream()

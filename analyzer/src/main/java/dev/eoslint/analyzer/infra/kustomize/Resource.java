@@ -54,10 +54,24 @@ final class Resource {
         && has("metadata.annotations.", target.text("annotationSelector"));
   }
 
+  /** Returns whether {@link #isSelectedBy} understands the patterns and selectors of a target. */
+  static boolean understands(Node target) {
+    return Stream.of("kind", "name")
+            .flatMap(key -> alternativesOf(target.text(key)))
+            .allMatch(each -> each.replaceFirst("\\.[*+]", "").matches("[\\w.-]*"))
+        && Stream.of("labelSelector", "annotationSelector")
+            .map(target::text)
+            .allMatch(each -> each.replace("!=", "=").matches("[^(!]*"));
+  }
+
+  private static Stream<String> alternativesOf(String pattern) {
+    return Stream.of(pattern.replaceAll("^[\\^(]+|[)$]+$", "").split("\\|"));
+  }
+
   /** Of regular expressions, only alternatives and one {@code .*} in each are understood. */
   private static boolean matches(String pattern, String text) {
     return pattern.isEmpty()
-        || Stream.of(pattern.replaceAll("^[\\^(]+|[)$]+$", "").split("\\|"))
+        || alternativesOf(pattern)
             .map(alternative -> alternative.split("\\.[*+]", 2))
             .anyMatch(
                 ends ->

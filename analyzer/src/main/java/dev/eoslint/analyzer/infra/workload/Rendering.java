@@ -10,13 +10,19 @@ import java.util.Set;
  * @param source the overlay or values file, or else the manifest
  * @param bases the files that it builds on
  * @param unrendered the instructions that were left out, and that may change any setting
+ * @param namespace that of a plain manifest, which may name its stage; else empty
  */
-public record Rendering(String source, Set<String> bases, List<Site> unrendered) {
+public record Rendering(String source, Set<String> bases, List<Site> unrendered, String namespace) {
 
   /** Copies the collections. */
   public Rendering {
     bases = Set.copyOf(bases);
     unrendered = List.copyOf(unrendered);
+  }
+
+  /** Creates that of an overlay or values file. */
+  public Rendering(String source, Set<String> bases, List<Site> unrendered) {
+    this(source, bases, unrendered, "");
   }
 
   /** Creates that of a file which stands as it is written. */

@@ -120,4 +120,17 @@ final class MicroProfileConfigTest {
   private static String valueOfA(ProfileProperties properties) {
     return properties.find("a").map(property -> property.value().display()).orElse("none");
   }
+
+  @ParameterizedTest
+  @CsvSource({"'', plain", "%staging.quarkus.config.profile.parent=prod, prod"})
+  void profileOfAVariableReplacesProductionUnlessThatIsItsParent(String line, String expected) {
+    MicroProfileConfig config =
+        MicroProfileConfig.of(
+            List.of(file(MAIN, "a=plain\n%prod.a=prod\n" + line)),
+            Map.of(
+                "QUARKUS_PROFILE", new Value.Known("staging", List.of(Site.startOf("app.yaml")))),
+            List.of());
+
+    assertThat(valueOfA(config.byDefault())).isEqualTo(expected);
+  }
 }

@@ -93,6 +93,8 @@ final class OverlayTest {
   @ValueSource(
       strings = {
         "bases: [.]",
+        "patches: [{target: {name: 'order[s]'}, patch: 'spec: {replicas: 2}'}]",
+        "patches: [{target: {labelSelector: 'tier in (back)'}, patch: 'spec: {replicas: 2}'}]",
         "bases: [gone.yaml]",
         "replacements: [{path: r.yaml}]",
         "patches: [{target: {name: orders}, patch: '[{op: remove, path: /spec/x/7}]'}]"
