@@ -1,0 +1,45 @@
+package dev.eoslint.analyzer.lint.account;
+
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.rule.Finding;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * What one check says of one client, transaction or call.
+ *
+ * @param reason a sentence with the fact behind the outcome, or with what is not known
+ * @param step a sentence on what settles an item that was not checked; else empty
+ * @param setAside whether the code is switched off or taken for development, which a user should
+ *     see
+ * @param findings those that make it fail, before any is suppressed, folded or accepted
+ */
+public record CheckedItem(
+    MainCheck check,
+    Site site,
+    Outcome outcome,
+    String reason,
+    String step,
+    boolean setAside,
+    List<Finding> findings) {
+
+  /** How an item ends. Where environments differ, the first of these holds. */
+  public enum Outcome {
+    FAILED,
+    NOT_CHECKED,
+    /** It has failed or was not checked, and the team has chosen to live with that. */
+    ACCEPTED,
+    PASSED,
+    NOT_APPLICABLE;
+
+    /** Returns its name in reports, such as {@code not-checked}. */
+    public String word() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+  }
+
+  /** Copies the findings. */
+  public CheckedItem {
+    findings = List.copyOf(findings);
+  }
+}
