@@ -23,7 +23,7 @@ import java.util.jar.Manifest;
  * Runs the command lines of one build in one JVM, since starting it costs far more than a small
  * case. After a fault that JVM is given up, and a new process has the last word.
  */
-final class Worker implements Launcher, AutoCloseable {
+public final class Worker implements Launcher, AutoCloseable {
   private static final int FAULT = 3;
   private static final int KILLED = 137;
 
@@ -41,6 +41,11 @@ final class Worker implements Launcher, AutoCloseable {
     this.command = script.command(starterOf(jar));
     this.cold = Launcher.of(script.command(jar));
     this.onEnd = onEnd;
+  }
+
+  /** Returns a worker that starts {@code jar} with the launcher of {@code distribution}. */
+  public static Worker of(Path distribution, Path jar) throws IOException {
+    return new Worker(new LaunchScript(distribution), jar, () -> {});
   }
 
   /** The launcher takes only a jar, so this one names the main class and the class path. */

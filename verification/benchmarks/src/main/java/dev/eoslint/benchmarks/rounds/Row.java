@@ -9,7 +9,7 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /** A line of a tab-separated file whose first line names the columns. */
-final class Row {
+public final class Row {
 
   private final String place;
   private final List<String> columns;
@@ -25,7 +25,7 @@ final class Row {
   }
 
   /** Reads the rows of a file. One that does not exist has none. */
-  static List<Row> read(Path file) throws IOException {
+  public static List<Row> read(Path file) throws IOException {
     List<String> lines = Files.exists(file) ? Files.readAllLines(file) : List.of();
     return IntStream.range(1, lines.size())
         .filter(i -> !lines.get(i).isBlank())
@@ -37,14 +37,16 @@ final class Row {
     return List.of(line.split("\t", -1));
   }
 
-  String text(String column) {
+  /** Returns the cell in a column. */
+  public String text(String column) {
     if (!columns.contains(column)) {
       throw malformed("no column '" + column + "'");
     }
     return cells.get(columns.indexOf(column));
   }
 
-  int number(String column) {
+  /** Returns the number in a column. */
+  public int number(String column) {
     if (!text(column).matches("[0-9]{1,9}")) {
       throw malformed("'%s' is not a number".formatted(text(column)));
     }

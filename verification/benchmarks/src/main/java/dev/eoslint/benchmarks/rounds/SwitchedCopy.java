@@ -13,13 +13,13 @@ import java.util.stream.Stream;
 /**
  * Copies one service out of its repository, and inserts the lines that turn Kafka transactions on.
  */
-final class SwitchedCopy {
+public final class SwitchedCopy {
   private SwitchedCopy() {}
 
   /**
    * Copies {@code folders} and the files of the folders above them, which hold the parents' builds.
    */
-  static void write(Path tree, List<String> folders, List<Row> edits, Path copy)
+  public static void write(Path tree, List<String> folders, List<Row> edits, Path copy)
       throws IOException {
     List<Path> roots = folders.stream().map(folder -> tree.resolve(folder).normalize()).toList();
     try (Stream<Path> all = Files.walk(tree)) {
