@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.dialect.connect.ConnectDialect;
 import dev.eoslint.analyzer.dialect.delivery.DeliveryDialect;
 import dev.eoslint.analyzer.dialect.effect.EffectDialect;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
+import dev.eoslint.analyzer.dialect.evident.EvidentDialect;
 import dev.eoslint.analyzer.dialect.flink.FlinkDialect;
 import dev.eoslint.analyzer.dialect.handler.HandlerDialect;
 import dev.eoslint.analyzer.dialect.inject.InjectDialect;
@@ -63,6 +64,7 @@ final class Dialects {
         new FlowDialect(effects),
         new HandlerDialect(),
         new VersionDialect(),
+        new EvidentDialect(),
         new SettingsDialect());
   }
 

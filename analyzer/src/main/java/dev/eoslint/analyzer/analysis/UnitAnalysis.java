@@ -237,6 +237,7 @@ final class UnitAnalysis {
             workspace.progress());
 
     interpreter.recordInto(() -> facts.trace().recording());
+    sessions.forEach(session -> interpreter.enclose(session.statementScopes()));
     interpreter.skipCalls(new ShallowListeners(facts, context.demand(), inDepth));
     List<MethodSymbol> methods =
         entries.files().stream()

@@ -20,6 +20,8 @@ import dev.eoslint.analyzer.model.DeliveryDependency;
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.Deployment;
 import dev.eoslint.analyzer.model.DroppingHandler;
+import dev.eoslint.analyzer.model.EvidentFacts;
+import dev.eoslint.analyzer.model.EvidentTransaction;
 import dev.eoslint.analyzer.model.ExternalTopic;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.GroupCall;
@@ -46,6 +48,7 @@ import dev.eoslint.analyzer.model.SpanningTransaction;
 import dev.eoslint.analyzer.model.StreamsApplication;
 import dev.eoslint.analyzer.model.StreamsUse;
 import dev.eoslint.analyzer.model.SwallowedFencing;
+import dev.eoslint.analyzer.model.TopicSource;
 import dev.eoslint.analyzer.model.TopologyOutput;
 import dev.eoslint.analyzer.model.TopologyStep;
 import dev.eoslint.analyzer.model.TransactionProtocol;
@@ -119,7 +122,10 @@ public final class Linker {
         parts.merge(TransactionProtocol::pollingFaults, PollingFault::site),
         parts.merge(TransactionProtocol::concurrentTransactions, ConcurrentTransaction::begin),
         faults(parts.map(TransactionProtocol::faults)),
-        parts.merge(TransactionProtocol::shortLivedProducers, ShortLivedProducer::creation));
+        parts.merge(TransactionProtocol::shortLivedProducers, ShortLivedProducer::creation),
+        new EvidentFacts(
+            parts.merge(each -> each.evident().transactions(), EvidentTransaction::site),
+            parts.merge(each -> each.evident().topics(), TopicSource::user)));
   }
 
   private static ProtocolFaults faults(Parts<ProtocolFaults> parts) {

@@ -29,6 +29,8 @@ import dev.eoslint.analyzer.model.ConsumerProtocol;
 import dev.eoslint.analyzer.model.CreatedTopic;
 import dev.eoslint.analyzer.model.DeliveryDependency;
 import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.EvidentFacts;
+import dev.eoslint.analyzer.model.EvidentTransaction;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.GroupCall;
 import dev.eoslint.analyzer.model.KafkaApplication;
@@ -49,6 +51,7 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.SpanningTransaction;
 import dev.eoslint.analyzer.model.StreamsApplication;
 import dev.eoslint.analyzer.model.StreamsUse;
+import dev.eoslint.analyzer.model.TopicSource;
 import dev.eoslint.analyzer.model.TopologyOutput;
 import dev.eoslint.analyzer.model.TopologyStep;
 import dev.eoslint.analyzer.model.TransactionProtocol;
@@ -265,7 +268,8 @@ public final class ModelAssembly {
         Stream.concat(facts.pollingFaults().stream(), harms.pollingFaults().stream()).toList(),
         facts.seen(ConcurrentTransaction.class),
         new FaultAssembly(facts, modules).faults(),
-        facts.seen(ShortLivedProducer.class));
+        facts.seen(ShortLivedProducer.class),
+        new EvidentFacts(facts.seen(EvidentTransaction.class), facts.seen(TopicSource.class)));
   }
 
   private ProducerCall call(ProducerCallFact seen) {

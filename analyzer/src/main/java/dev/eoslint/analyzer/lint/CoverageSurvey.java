@@ -3,6 +3,8 @@ package dev.eoslint.analyzer.lint;
 import dev.eoslint.analyzer.analysis.ReadApplication;
 import dev.eoslint.analyzer.coverage.Unreached;
 import dev.eoslint.analyzer.coverage.UnsupportedCode;
+import dev.eoslint.analyzer.lint.account.UndecidedSettings;
+import dev.eoslint.analyzer.lint.account.UnknownIds;
 import dev.eoslint.analyzer.model.Client;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.CoverageGap;
@@ -81,7 +83,8 @@ record CoverageSurvey(SourceTree sources, Predicate<String> reported) {
             partlyKnown,
             VerdictGaps.addedTo(gaps, pipelines),
             Coverage.unknownAmong(pipelines));
-    return new UndecidedChecks(application, sources, this::isReported).addedTo(coverage);
+    return new UndecidedChecks(new UndecidedSettings(application, sources, this::isReported).all())
+        .addedTo(coverage);
   }
 
   private List<Client> reported(List<? extends Client> clients) {

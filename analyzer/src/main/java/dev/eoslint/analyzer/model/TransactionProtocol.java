@@ -12,6 +12,7 @@ import java.util.List;
  * @param concurrentTransactions transactions that several threads begin on one producer
  * @param faults calls that the protocol allows and that go wrong all the same
  * @param shortLivedProducers producers that are created anew for each poll or request
+ * @param evident what the syntax alone shows
  */
 public record TransactionProtocol(
     List<ProducerCall> calls,
@@ -20,7 +21,28 @@ public record TransactionProtocol(
     List<PollingFault> pollingFaults,
     List<ConcurrentTransaction> concurrentTransactions,
     ProtocolFaults faults,
-    List<ShortLivedProducer> shortLivedProducers) {
+    List<ShortLivedProducer> shortLivedProducers,
+    @Internal EvidentFacts evident) {
+
+  /** Creates a protocol to which the syntax adds nothing. */
+  public TransactionProtocol(
+      List<ProducerCall> calls,
+      List<ProducerState.Failed> unclosed,
+      List<TransactionalOffsets> offsets,
+      List<PollingFault> pollingFaults,
+      List<ConcurrentTransaction> concurrentTransactions,
+      ProtocolFaults faults,
+      List<ShortLivedProducer> shortLivedProducers) {
+    this(
+        calls,
+        unclosed,
+        offsets,
+        pollingFaults,
+        concurrentTransactions,
+        faults,
+        shortLivedProducers,
+        EvidentFacts.NONE);
+  }
 
   /** Copies the lists. */
   public TransactionProtocol {

@@ -10,9 +10,14 @@ public final class TransactionalWrites {
 
   private final KafkaApplication application;
   private final Set<Site> plain;
+  private final Set<Site> evident;
 
   public TransactionalWrites(KafkaApplication application) {
     this.application = application;
+    this.evident =
+        application.protocol().evident().transactions().stream()
+            .flatMap(each -> each.sends().stream())
+            .collect(Collectors.toSet());
     this.plain =
         application.plainSends().stream().map(Action.Send::site).collect(Collectors.toSet());
   }
@@ -38,7 +43,8 @@ public final class TransactionalWrites {
             .filter(it -> it.fact() == Claim.Confirmation.IN_TRANSACTION)
             .isPresent()
         || (!plain.contains(output.site())
-            && output.producer().filter(TransactionalWrites::isTransactional).isPresent());
+            && (evident.contains(output.site())
+                || output.producer().filter(TransactionalWrites::isTransactional).isPresent()));
   }
 
   private static boolean isTransactional(Producer producer) {

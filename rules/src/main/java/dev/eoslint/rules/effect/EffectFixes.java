@@ -38,6 +38,14 @@ enum EffectFixes {
 
   /** Returns the fixes that are possible for every caller of an effect in a transaction. */
   static EffectFixes at(Site effect, TransactionScope transaction, KafkaApplication application) {
+    return at(
+        effect,
+        !transaction.offsetCommits().isEmpty()
+            || transaction.kind() == TransactionScope.Kind.LISTENER_CONTAINER,
+        application);
+  }
+
+  static EffectFixes at(Site effect, boolean commitsOffsets, KafkaApplication application) {
     List<Flow.Kind> callers =
         application.flows().stream()
             .filter(
@@ -45,10 +53,7 @@ enum EffectFixes {
                     flow.effects().stream().anyMatch(each -> each.effect().site().equals(effect)))
             .map(flow -> flow.origin().kind())
             .toList();
-    boolean consumes =
-        !callers.isEmpty()
-            || !transaction.offsetCommits().isEmpty()
-            || transaction.kind() == TransactionScope.Kind.LISTENER_CONTAINER;
+    boolean consumes = !callers.isEmpty() || commitsOffsets;
     return consumes && !callers.contains(Flow.Kind.PRODUCER) ? FOR_RECORD : FOR_OPERATION;
   }
 

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Claim;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.EvidenceClass;
+import dev.eoslint.analyzer.model.EvidentTransaction;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.FlowTrait;
 import dev.eoslint.analyzer.model.Grounds;
@@ -60,8 +61,38 @@ public final class ExternalEffectInTransaction implements Rule {
           .map(problem -> problem.withRelated(transaction.begin(), transaction.kind().phrase()))
           .forEach(problems::add);
     }
+    Set<Site> followed =
+        application.transactions().stream()
+            .flatMap(each -> each.effects().stream())
+            .map(Effect::site)
+            .collect(Collectors.toSet());
+    for (EvidentTransaction transaction : application.protocol().evident().transactions()) {
+      transaction.effects().stream()
+          .filter(effect -> !followed.contains(effect.site()))
+          .flatMap(
+              effect ->
+                  EFFECTS
+                      .problem(
+                          effect,
+                          EffectFixes.at(effect.site(), /* commitsOffsets= */ false, application))
+                      .stream())
+          .forEach(problem -> problems.add(assumedIn(transaction, problem)));
+    }
     inCallbacks(application).forEach(problems::add);
     return problems;
+  }
+
+  private static Problem assumedIn(EvidentTransaction transaction, Problem problem) {
+    return transaction.bySend()
+        ? problem
+            .withWhy(
+                problem.why()
+                    + " This assumes that the transaction which the send needs is already open.")
+            .withRelated(transaction.site(), "sends in a transaction")
+        : problem
+            .withWhy(
+                problem.why() + " This assumes that the transaction is still open at the call.")
+            .withRelated(transaction.site(), TransactionScope.Kind.PRODUCER_CALLS.phrase());
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.eoslint.rules.pipeline;
 
 import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.Consumer;
+import dev.eoslint.analyzer.model.EvidentFacts;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Servers;
 import dev.eoslint.analyzer.model.Service;
@@ -64,6 +65,7 @@ final class TransactionalInputs {
         .flatMap(topic -> byWriter(topic, consumer).stream())
         .findFirst()
         .or(() -> byPattern(consumer))
+        .or(() -> bySource(consumer))
         .or(() -> topics.stream().flatMap(topic -> bySettings(topic).stream()).findFirst());
   }
 
@@ -108,6 +110,31 @@ final class TransactionalInputs {
             .filter(send -> !clusters.areApart(send, consumer))
             .findFirst()
             .map(send -> sent(send.topic(), send.site()));
+  }
+
+  /** Topics that come from the same getter, field or key are one topic, whatever its name. */
+  private Optional<Input> bySource(Consumer consumer) {
+    EvidentFacts evident = application.protocol().evident();
+    List<Value> read =
+        Stream.concat(evident.topicsOf(consumer.creation()), consumer.topics().stream()).toList();
+    return Stream.concat(
+            evident.topicsOf(consumer.creation()).flatMap(this::sendsTo),
+            unnamed.stream()
+                .filter(
+                    send ->
+                        evident
+                            .topicsOf(send.site())
+                            .anyMatch(source -> read.stream().anyMatch(source::sameMeaning))))
+        .filter(send -> !clusters.areApart(send, consumer))
+        .findFirst()
+        .map(
+            send ->
+                new Input(
+                    Value.unknown(),
+                    "The topic is written in transactions, so "
+                        + HARM
+                        + " This assumes that reader and writer get the same name, as they take it from the same source.",
+                    new RelatedSite(send.site(), "sends in a transaction")));
   }
 
   /** Both sides can also take the name from one variable, and the writer can number its topics. */

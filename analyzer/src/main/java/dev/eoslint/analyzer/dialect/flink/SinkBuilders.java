@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.dialect.flink;
 
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.spi.Engine;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.ConfigMap;
 import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
@@ -58,10 +59,21 @@ final class SinkBuilders {
   }
 
   private static AbstractValue onSerializer(AbstractValue builder, Invocation call) {
-    if (call.method().equals("setTopic") && call.arguments().size() == 1) {
-      Options.of(builder, TOPIC, call.state())
-          .ifPresent(options -> options.put(TOPIC, call.arguments().get(0), call.site()));
-    }
+    Optional<AbstractValue> topic =
+        switch (call.method()) {
+          case "setTopic" -> call.argument(0);
+          case "setTopicSelector" ->
+              call.argument(0)
+                  .map(
+                      selector ->
+                          call.run(
+                              selector, List.of(AbstractValue.opaque()), Engine.Timing.IN_PLACE));
+          default -> Optional.empty();
+        };
+    topic.ifPresent(
+        name ->
+            Options.of(builder, TOPIC, call.state())
+                .ifPresent(options -> options.put(TOPIC, name, call.site())));
     return builder;
   }
 

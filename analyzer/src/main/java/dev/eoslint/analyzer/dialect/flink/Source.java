@@ -22,6 +22,7 @@ record Source(
     Site creation,
     ClientConfig config,
     List<Value> topics,
+    List<Value> patterns,
     boolean resumesFromGroup,
     boolean endless,
     Optional<Setting> autoCommit,
@@ -36,6 +37,7 @@ record Source(
   ClientFact consumer() {
     ClientFact consumer = new ClientFact(creation, Framework.FLINK, List.of(config));
     topics.forEach(consumer::addTopic);
+    patterns.forEach(consumer::addTopicPattern);
     consumer.markReading();
     if (!resumesFromGroup) {
       consumer.markKeepingPositions();

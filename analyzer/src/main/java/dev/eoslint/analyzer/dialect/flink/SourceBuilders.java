@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.flink;
 
+import dev.eoslint.analyzer.dialect.topic.PatternSubscriptions;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.ConfigMap;
@@ -23,6 +24,7 @@ final class SourceBuilders {
           "COMMIT_OFFSETS_ON_CHECKPOINT", "commit.offsets.on.checkpoint");
 
   private static final String TOPICS = "topics";
+  private static final String PATTERN = "pattern";
   private static final String START = "start";
   private static final String END = "end";
   private static final String COMMITTED = "committedOffsets";
@@ -79,6 +81,7 @@ final class SourceBuilders {
                       ? first
                       : call.state().reference(Sequence.ofJust(call.arguments())),
                   site);
+      case "setTopicPattern" -> putPattern(parts.options(), call);
       case "setStartingOffsets" -> parts.options().put(START, first, site);
       case "setBounded", "setUnbounded" -> parts.options().put(END, first, site);
       case "build" -> {
@@ -94,9 +97,15 @@ final class SourceBuilders {
     State state = call.state();
     Options options = Options.create(ConfigMap.empty(), state);
     call.argument(0).ifPresent(topics -> options.put(TOPICS, topics, call.site()));
+    putPattern(options, call);
     options.put(START, AbstractValue.known(COMMITTED, call.site()), call.site());
     Options properties = Options.shared(call.argumentOrOpaque(2), state);
     return sources.noted(sources.create(call.typeName(), properties, options, call), call);
+  }
+
+  private static void putPattern(Options options, Invocation call) {
+    PatternSubscriptions.expressionOf(call.argumentOrOpaque(0), call.state())
+        .ifPresent(pattern -> options.put(PATTERN, pattern, call.site()));
   }
 
   private AbstractValue onLegacy(AbstractValue consumer, Invocation call) {
@@ -117,6 +126,7 @@ final class SourceBuilders {
         parts.creation(),
         legacy ? legacyConfig(parts.properties()) : builderConfig(parts.properties()),
         parts.options().values(TOPICS),
+        parts.options().values(PATTERN),
         parts
             .options()
             .setting(START)

@@ -105,6 +105,7 @@ record TableOptions(List<Setting> settings, boolean complete) {
         creation(),
         config(ClientRole.CONSUMER, Source.DEFAULTS),
         topics(),
+        get("topic-pattern").map(Setting::value).stream().toList(),
         !upsert && text("scan.startup.mode").orElse("group-offsets").equals("group-offsets"),
         complete && get("scan.bounded.mode").isEmpty(),
         get(CLIENT + Source.AUTO_COMMIT),

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.dialect.settings;
 import dev.eoslint.analyzer.config.ClientFileRoles;
 import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.Stages;
+import dev.eoslint.analyzer.dialect.evident.WrittenValues;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.dialect.spi.TextParser;
 import dev.eoslint.analyzer.engine.query.Reporting;
@@ -25,6 +26,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -35,6 +37,8 @@ import java.util.stream.Stream;
  */
 @TextParser
 final class Definitions {
+  private static final String PREFIX_SETTER = "setTransactionIdPrefix";
+
   private final ModuleContext module;
   private final VariableSearch search;
   private final Map<String, List<Setting>> known = new HashMap<>();
@@ -89,9 +93,16 @@ final class Definitions {
   }
 
   private Stream<Setting> inCode(String key) {
+    return expressionsNaming(key, (code, type) -> inExpression(key, code, type));
+  }
+
+  /** Reads each expression of the files that have the key, or a constant for it. */
+  private <T> Stream<T> expressionsNaming(
+      String key, BiFunction<Expression, TypeSymbol, Stream<T>> reader) {
     JavaProject project = module.project();
     List<SourceFile> naming =
-        Stream.of(key, constantOf(key))
+        Stream.concat(
+                Stream.of(key, constantOf(key)), Stream.of(PREFIX_SETTER).filter(any -> isId(key)))
             .flatMap(word -> project.filesContaining(word).stream())
             .filter(file -> !file.isInLibrary())
             .distinct()
@@ -115,7 +126,7 @@ final class Definitions {
         .flatMap(
             type ->
                 TreeWalk.find(Expression.class, type.declaration())
-                    .flatMap(code -> inExpression(key, code, type)));
+                    .flatMap(code -> reader.apply(code, type)));
   }
 
   private Stream<TypeSymbol> typesIn(Stream<SourceFile> files) {
@@ -129,6 +140,9 @@ final class Definitions {
       return Stream.of(unknown(key, code.site()));
     }
     List<Expression> parts = operandsOf(code);
+    if (isId(key) && code instanceof Expression.Call call && call.name().equals(PREFIX_SETTER)) {
+      return parts.stream().map(prefix -> valued(key, prefix, code.site(), in));
+    }
     return IntStream.range(1, parts.size())
         .filter(index -> spells(key, parts.get(index - 1), in))
         .mapToObj(index -> valued(key, parts.get(index), code.site(), in));
@@ -177,7 +191,46 @@ final class Definitions {
     return property
         .flatMap(name -> search.onlyEntry(name))
         .map(entry -> ofEntry(key, entry))
+        .or(() -> written(key, value, site, in))
         .orElseGet(() -> unknown(key, site));
+  }
+
+  private Optional<Setting> written(String key, Expression value, Site site, TypeSymbol in) {
+    Value traced =
+        WrittenValues.of(
+            value,
+            in,
+            (name, lookup) ->
+                isPutInCode(name, site) || search.maybeSet(name)
+                    ? Value.unknown(lookup)
+                    : module.configurations().systemProperty(name, lookup));
+    return traced
+        .textByDefault()
+        .map(any -> new Setting(key, traced.seenAt(site), site, key, false));
+  }
+
+  /**
+   * A caller in the sources may fill the settings in which the statement at {@code reader} looks a
+   * name up.
+   */
+  private boolean isPutInCode(String name, Site reader) {
+    return expressionsNaming(
+            name,
+            (code, type) -> {
+              List<Expression> parts = operandsOf(code);
+              boolean writes =
+                  !reader.contains(code.site())
+                      && !(code instanceof Expression.Call call && call.name().startsWith("get"));
+              return IntStream.range(1, parts.size())
+                  .filter(index -> writes && spells(name, parts.get(index - 1), type))
+                  .boxed();
+            })
+        .findAny()
+        .isPresent();
+  }
+
+  private static boolean isId(String key) {
+    return key.equals(UnusedSettings.TRANSACTIONAL_ID);
   }
 
   private static boolean spells(String key, Expression code, TypeSymbol in) {

@@ -28,11 +28,12 @@ final class KeySearch {
   private final Restatements restatements;
   private final Definitions definitions;
 
-  KeySearch(ModuleContext module, ClientUse use, Restatements restatements) {
+  KeySearch(
+      ModuleContext module, ClientUse use, Restatements restatements, Definitions definitions) {
     this.module = module;
     this.use = use;
     this.restatements = restatements;
-    this.definitions = new Definitions(module);
+    this.definitions = definitions;
   }
 
   /**

@@ -87,6 +87,8 @@ public final class SettingsDialect implements Dialect {
     public void conclude() {
       loops.assumePipelines();
       FactCollector facts = module.facts();
+      Definitions definitions = new Definitions(module);
+      facts.sightings().forEach(new LostValues(definitions)::assumeIn);
       ClientUse use = ClientUse.of(facts);
       List<UnusedSettings> unused =
           new ArrayList<>(withoutReplacedDefaults(layers.combine(maps, use.origins())));
@@ -123,7 +125,7 @@ public final class SettingsDialect implements Dialect {
       if (!isLibrary()) {
         pairing.pair(consumers);
         new MergedSettings(restatements, settingsOfClients(), unused).assumeIn(facts);
-        new KeySearch(module, use, restatements).assumeBeside(pairing.filled());
+        new KeySearch(module, use, restatements, definitions).assumeBeside(pairing.filled());
       } else if (!ofLibraries.isEmpty()) {
         pairing.fillIn(consumers);
       }

@@ -3,9 +3,12 @@ package dev.eoslint.analyzer.dialect.spi;
 import dev.eoslint.analyzer.engine.interpreter.Interpreter;
 import dev.eoslint.analyzer.engine.spi.FrameworkModel;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.spi.StatementScope;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 
 /** A dialect at work on one module. The hooks are called on one thread, in the order below. */
@@ -23,6 +26,11 @@ public interface DialectSession {
   /** Returns what the framework does around the code: injection, proxies, life cycle. */
   default List<FrameworkModel> frameworks() {
     return List.of();
+  }
+
+  /** Returns the statements, by their sites, that can run in a scope of this dialect. */
+  default Map<Site, StatementScope> statementScopes() {
+    return Map.of();
   }
 
   /** Executes the methods that the framework calls with records. Main methods have run before. */

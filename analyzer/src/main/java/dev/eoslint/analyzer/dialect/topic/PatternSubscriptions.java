@@ -3,12 +3,13 @@ package dev.eoslint.analyzer.dialect.topic;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.facts.FactCollector;
 import java.util.Map;
 import java.util.Optional;
 
 /** The regular expressions that consumers subscribe to. */
-record PatternSubscriptions(FactCollector facts) implements LibrarySemantics {
+public record PatternSubscriptions(FactCollector facts) implements LibrarySemantics {
   private static final String PATTERN = "java.util.regex.Pattern";
   private static final String SUBSCRIPTION_PATTERN =
       "org.apache.kafka.clients.consumer.SubscriptionPattern";
@@ -26,13 +27,17 @@ record PatternSubscriptions(FactCollector facts) implements LibrarySemantics {
   @Override
   public void observe(Invocation call) {
     if (call.method().equals("subscribe")) {
-      call.state()
-          .attribute(call.argumentOrOpaque(0), EXPRESSION)
+      expressionOf(call.argumentOrOpaque(0), call.state())
           .ifPresent(
               pattern ->
                   call.receivers().stream()
                       .flatMap(id -> facts.client(id).stream())
                       .forEach(consumer -> consumer.addTopicPattern(pattern.asValue())));
     }
+  }
+
+  /** Returns the text of a compiled pattern. */
+  public static Optional<AbstractValue> expressionOf(AbstractValue pattern, State state) {
+    return state.attribute(pattern, EXPRESSION);
   }
 }

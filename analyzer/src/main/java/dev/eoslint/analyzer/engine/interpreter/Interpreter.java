@@ -18,10 +18,12 @@ import dev.eoslint.analyzer.engine.spi.Engine;
 import dev.eoslint.analyzer.engine.spi.FrameworkModel;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.spi.SkipPolicy;
+import dev.eoslint.analyzer.engine.spi.StatementScope;
 import dev.eoslint.analyzer.engine.spi.UnfollowedCall;
 import dev.eoslint.analyzer.engine.state.Sequences;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TypeName;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.Site;
@@ -32,7 +34,9 @@ import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -94,6 +98,7 @@ public final class Interpreter {
   private final StaticFields staticFields = new StaticFields(this);
   private final Assignments assignments = new Assignments(this);
   private final DeclaredTypes declaredTypes = new DeclaredTypes();
+  private final Map<Site, StatementScope> statementScopes = new HashMap<>();
   private final Thresholds thresholds = new Thresholds();
 
   /**
@@ -175,6 +180,22 @@ public final class Interpreter {
   /** Logs what happens from now on in the recording that {@code current} returns at the time. */
   public void recordInto(Supplier<Recording> current) {
     recorder.into(current);
+  }
+
+  /** Runs the statements at these sites in further scopes from now on. */
+  public void enclose(Map<Site, StatementScope> scopes) {
+    statementScopes.putAll(scopes);
+  }
+
+  /** Returns the context in which {@code statement} runs. */
+  ExecutionContext around(Statement statement, ExecutionContext at) {
+    StatementScope scope = statementScopes.isEmpty() ? null : statementScopes.get(statement.site());
+    return scope == null
+        ? at
+        : scope
+            .around(at.state(), at.frame())
+            .map(opened -> at.with(at.frame().inScope(opened)))
+            .orElse(at);
   }
 
   /** Skips repeated calls from now on, where {@code policy} allows that. */

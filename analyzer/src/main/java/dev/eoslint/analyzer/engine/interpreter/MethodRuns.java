@@ -373,7 +373,7 @@ final class MethodRuns {
     at.state().enter(variables);
     AbstractValue result =
         lambda.body() instanceof Statement.ExpressionStatement only
-            ? evaluateBody(only.expression(), inside)
+            ? evaluateBody(only.expression(), interpreter.around(only, inside))
             : runBlock(lambda.body(), inside);
     inside.exits().passExceptionsTo(at.exits(), caller);
     CallResults.handOver(at.state(), caller);

@@ -30,10 +30,11 @@ record Statements(Interpreter interpreter) {
     return execute(statement, at, Exits.NEAREST);
   }
 
-  private boolean execute(Statement statement, ExecutionContext at, String label) {
-    if (!at.state().isReachable() || !interpreter.takeStep(at)) {
+  private boolean execute(Statement statement, ExecutionContext outer, String label) {
+    if (!outer.state().isReachable() || !interpreter.takeStep(outer)) {
       return false;
     }
+    ExecutionContext at = interpreter.around(statement, outer);
     if (statement instanceof Statement.Block block) {
       return executeAll(block.statements(), at);
     } else if (statement instanceof Statement.ExpressionStatement expression) {

@@ -25,6 +25,16 @@ public enum MainCheck {
         : MainSetting.judgedBy(rule).map(MainCheck::of);
   }
 
+  /** Returns the rule without which the check cannot fail. */
+  String mainRule() {
+    return switch (this) {
+      case AUTO_COMMIT -> "auto-commit-in-transactional-loop";
+      case ISOLATION_LEVEL -> "pipeline-reads-uncommitted";
+      case TRANSACTIONAL_ID -> "hardcoded-transactional-id";
+      case EFFECTS -> "external-effect-in-transaction";
+    };
+  }
+
   static MainCheck of(MainSetting setting) {
     return switch (setting) {
       case AUTO_COMMIT -> AUTO_COMMIT;

@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.facts.Actions;
+import dev.eoslint.analyzer.facts.EvidentScope;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.Operation;
 import dev.eoslint.analyzer.facts.PipelineFact;
@@ -114,6 +115,9 @@ public final class EffectPlacement {
 
   private void add(
       Action action, Frame frame, List<InTransaction> transactions, List<PipelineFact> pipelines) {
+    if (transactions.isEmpty() && EvidentScope.take(action, frame)) {
+      return;
+    }
     facts.addToEnclosing(action, frame);
     transactions.forEach(each -> each.scope().add(OpenTransactions.relativeTo(action, each)));
     // Beside a transaction, a handler only reports that it has failed.
@@ -143,6 +147,9 @@ public final class EffectPlacement {
       return;
     } else if (frame.isIn(ScopeFact.class) || frame.isIn(KafkaTransactions.Topology.class)) {
       pending.add(() -> add(verdict.get(), frame, List.of(), List.of()));
+    } else if (frame.isIn(EvidentScope.class)
+        && KafkaTransactions.open(call.state(), frame).isEmpty()) {
+      pending.add(() -> EvidentScope.take(verdict.get(), frame));
     } else {
       Supplier<Optional<ScopeFact>> opened = facts.synchronizedTransactions().around(frame);
       pending.add(

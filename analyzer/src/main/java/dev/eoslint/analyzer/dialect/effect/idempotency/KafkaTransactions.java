@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.dialect.kafka.typestate.OpenTransactions;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.facts.EvidentScope;
 import dev.eoslint.analyzer.facts.ScopeFact;
 import java.util.List;
 import java.util.stream.Stream;
@@ -35,6 +36,7 @@ public final class KafkaTransactions {
             each ->
                 each.isIn(ScopeFact.class)
                     || each.isIn(Topology.class)
+                    || each.isIn(EvidentScope.class)
                     || (begun && !open(state, each).isEmpty()));
   }
 

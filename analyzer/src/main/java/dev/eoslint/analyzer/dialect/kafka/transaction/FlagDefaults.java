@@ -7,11 +7,11 @@ import dev.eoslint.analyzer.engine.typestate.Flag;
 import java.util.Optional;
 
 /** Compares the flags that a path has tested with the defaults of the variables that they hold. */
-final class FlagDefaults {
+public final class FlagDefaults {
   private FlagDefaults() {}
 
   /** Returns whether the path to {@code state} is only taken if some default is overridden. */
-  static boolean areOverridden(State state) {
+  public static boolean areOverridden(State state) {
     return state.protocol().assumptions().entrySet().stream()
         .anyMatch(
             tested ->

@@ -95,11 +95,7 @@ public record FactorySemantics(
       return;
     }
     creation.frame().self().onlyObject().ifPresent(self -> facts.attach(self, fact));
-    if (type.declaration().methods().stream()
-        .anyMatch(
-            method -> method.name().startsWith("create") || method.name().endsWith("Configs"))) {
-      Overrides.UNKNOWN.applyTo(fact);
-    }
+    new FactorySubclass(type).applyTo(fact);
   }
 
   private ClientFact fact(ClientRole role, Invocation invocation) {

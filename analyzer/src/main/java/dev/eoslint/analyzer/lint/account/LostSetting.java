@@ -1,4 +1,4 @@
-package dev.eoslint.analyzer.lint;
+package dev.eoslint.analyzer.lint.account;
 
 import dev.eoslint.analyzer.model.Candidate;
 import dev.eoslint.analyzer.model.Candidate.Doubt;

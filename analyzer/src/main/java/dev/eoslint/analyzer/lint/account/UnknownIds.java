@@ -1,4 +1,4 @@
-package dev.eoslint.analyzer.lint;
+package dev.eoslint.analyzer.lint.account;
 
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.KafkaApplication;
@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The transactional ids of which the sources do not show whether they differ between instances. */
-final class UnknownIds {
+public final class UnknownIds {
 
   private UnknownIds() {}
 
   /** Returns a gap for each such id. */
-  static Stream<CoverageGap> gaps(KafkaApplication application) {
+  public static Stream<CoverageGap> gaps(KafkaApplication application) {
     return in(application).map(UnknownIds::gap).distinct();
   }
 

@@ -1,0 +1,91 @@
+package dev.eoslint.analyzer.dialect.evident;
+
+import dev.eoslint.analyzer.engine.query.Syntax;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Method;
+import dev.eoslint.analyzer.ir.TreeWalk;
+import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds the expressions that the sources give to a variable or a parameter. */
+final class Assignments {
+  private Assignments() {}
+
+  /** Returns the value of a local variable that is assigned once. */
+  static Optional<Code> ofLocal(Variable local, TypeSymbol in) {
+    return only(Stream.concat(local.initialiser().stream(), changesOf(local, in)), in);
+  }
+
+  static Stream<Expression> changesOf(Variable local, TypeSymbol in) {
+    return Syntax.declaredAround(local.site(), in).stream()
+        .flatMap(method -> TreeWalk.find(Expression.class, method.declaration()))
+        .filter(code -> code.assigned().filter(target -> target.isName(local.name())).isPresent())
+        .map(Assignments::valueOf);
+  }
+
+  /**
+   * Returns the value of a field that is assigned once, and that no framework or other class can
+   * fill.
+   */
+  static Optional<Code> ofField(TypeSymbol.FieldSymbol field) {
+    Variable declared = field.declaration();
+    TypeSymbol owner = field.owner();
+    if (!declared.isFinal()
+        && (!declared.annotations().isEmpty() || !declared.modifiers().contains("private"))) {
+      return Optional.empty();
+    }
+    return only(
+        Stream.concat(
+            declared.initialiser().stream(),
+            TreeWalk.findMentioning(declared.name(), Expression.class, owner.declaration())
+                .filter(
+                    code ->
+                        code.assigned()
+                            .filter(
+                                target -> target.lastName().equals(Optional.of(declared.name())))
+                            .filter(target -> new Code(target, owner).local().isEmpty())
+                            .isPresent())
+                .map(Assignments::valueOf)),
+        owner);
+  }
+
+  /** Returns what the callers of a method or constructor pass for one parameter. */
+  static List<Code> ofParameter(MethodSymbol method, int index) {
+    Method declared = method.declaration();
+    String name = declared.isConstructor() ? method.owner().declaration().name() : declared.name();
+    return Stream.concat(
+            Stream.of(method.owner()),
+            method.owner().possibleUsersOf(name).map(MethodSymbol::owner))
+        .distinct()
+        .flatMap(
+            user ->
+                TreeWalk.findMentioning(name, Expression.class, user.declaration())
+                    .map(code -> new Code(code, user)))
+        .filter(use -> Syntax.argumentsOf(use.expression()).size() == declared.parameters().size())
+        .filter(
+            use ->
+                use.expression() instanceof Expression.Call call
+                    ? call.name().equals(name) && use.callee().equals(Optional.of(method))
+                    : declared.isConstructor()
+                        && use.type().flatMap(JavaType::symbol).equals(Optional.of(method.owner())))
+        .map(use -> use.part(Syntax.argumentsOf(use.expression()).get(index)))
+        .toList();
+  }
+
+  /** A change such as {@code id += host} stands for itself, and so for an unknown value. */
+  private static Expression valueOf(Expression change) {
+    return change instanceof Expression.Assignment plain && plain.operator().equals("=")
+        ? plain.value()
+        : change;
+  }
+
+  private static Optional<Code> only(Stream<Expression> values, TypeSymbol in) {
+    List<Expression> all = values.filter(value -> !value.isNull()).toList();
+    return all.size() == 1 ? Optional.of(new Code(all.get(0), in)) : Optional.empty();
+  }
+}

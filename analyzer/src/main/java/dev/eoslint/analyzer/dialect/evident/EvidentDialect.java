@@ -1,0 +1,168 @@
+package dev.eoslint.analyzer.dialect.evident;
+
+import dev.eoslint.analyzer.dialect.spi.Dialect;
+import dev.eoslint.analyzer.dialect.spi.DialectSession;
+import dev.eoslint.analyzer.dialect.spi.ModuleContext;
+import dev.eoslint.analyzer.engine.interpreter.Interpreter;
+import dev.eoslint.analyzer.engine.query.UncalledMethods;
+import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.spi.StatementScope;
+import dev.eoslint.analyzer.facts.ClientFact;
+import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.facts.PipelineFact;
+import dev.eoslint.analyzer.facts.ProducerCallFact;
+import dev.eoslint.analyzer.model.AssumedPipeline;
+import dev.eoslint.analyzer.model.EvidentTransaction;
+import dev.eoslint.analyzer.model.ProducerState;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.source.SourceFile;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Puts the calls between a begin and a commit, or beside a transactional send, into a transaction
+ * even if the producer was not followed. It comes after all dialects that find transactions.
+ */
+public final class EvidentDialect implements Dialect {
+  @Override
+  public DialectSession open(ModuleContext module) {
+    return new Session(module);
+  }
+
+  private static final class Session implements DialectSession {
+    private final ModuleContext module;
+    private final FactCollector facts;
+    private final TopicSources topics;
+    private final List<SpanRun> runs = new ArrayList<>();
+    private final Set<Site> leftOpen = new HashSet<>();
+    private Predicate<MethodSymbol> isOwn = method -> false;
+    private Predicate<MethodSymbol> mayRun = method -> true;
+
+    Session(ModuleContext module) {
+      this.module = module;
+      this.facts = module.facts();
+      this.topics = new TopicSources(module);
+    }
+
+    @Override
+    public List<LibrarySemantics> semantics() {
+      return List.of(topics);
+    }
+
+    @Override
+    public Map<Site, StatementScope> statementScopes() {
+      Spans spans = new Spans(module.project());
+      spans.leftOpen().forEach(span -> leftOpen.add(span.opener()));
+      spans.all().forEach(span -> runs.add(new SpanRun(span, facts, this::isBegunElsewhere)));
+      Map<Site, StatementScope> scopes = new HashMap<>();
+      runs.stream()
+          .collect(Collectors.groupingBy(run -> run.span().opener()))
+          .forEach(
+              (opener, started) ->
+                  scopes.put(
+                      opener,
+                      (state, frame) -> {
+                        started.forEach(run -> run.starts(state));
+                        return Optional.empty();
+                      }));
+      runs.forEach(
+          run -> run.span().statements().forEach(each -> scopes.put(each.site(), run::around)));
+      return scopes;
+    }
+
+    private boolean isBegunElsewhere(Span span) {
+      List<Span> begun =
+          runs.stream()
+              .filter(SpanRun::isSwitchedOn)
+              .map(SpanRun::span)
+              .filter(each -> leftOpen.contains(each.opener()))
+              .toList();
+      if (span.kind() != Span.Kind.BESIDE_SEND) {
+        Optional<MethodSymbol> helper = new Code(span.call(), span.method().owner()).callee();
+        return begun.stream().anyMatch(each -> helper.equals(Optional.of(each.method())));
+      }
+      List<ProducerCallFact> seen =
+          facts.seen(ProducerCallFact.class).stream()
+              .filter(call -> call.site().equals(span.call().site()))
+              .toList();
+      Optional<TypeSymbol.FieldSymbol> field = span.syntax().fieldOf(span.call());
+      boolean transactional =
+          span.sends().anyMatch(send -> send.name().equals(ProducerSyntax.SEND_OFFSETS))
+              || seen.stream()
+                  .flatMap(call -> call.producer().stream())
+                  .anyMatch(producer -> !producer.identities().isEmpty());
+      // If the send is seen in a transaction, so is all else that belongs to it.
+      return seen.stream()
+              .flatMap(call -> call.before().stream())
+              .noneMatch(ProducerState.InTransaction.class::isInstance)
+          && begun.stream()
+              .anyMatch(
+                  each ->
+                      transactional
+                          || (field.isPresent()
+                              && field.equals(each.syntax().fieldOf(each.call()))));
+    }
+
+    @Override
+    public void runUnreached(
+        Interpreter interpreter, Predicate<SourceFile> own, Predicate<MethodSymbol> claimed) {
+      isOwn =
+          method ->
+              interpreter.enteredMethods().contains(method)
+                  || (!claimed.test(method)
+                      && module
+                          .project()
+                          .sources()
+                          .file(method.owner().file().path())
+                          .filter(own)
+                          .isPresent());
+      mayRun = interpreter::mayRun;
+    }
+
+    @Override
+    public void conclude() {
+      topics.report();
+      Set<Site> inPipelines =
+          facts.pipelines().stream()
+              .filter(PipelineFact::hasTransaction)
+              .flatMap(each -> each.consumer().stream())
+              .map(ClientFact::creation)
+              .collect(Collectors.toSet());
+      for (SpanRun run : runs) {
+        Span span = run.span();
+        if (isOwn.test(span.method())) {
+          run.result(() -> whyUnreached(span)).ifPresent(facts::see);
+        }
+        run.consumers().stream()
+            .filter(consumer -> !inPipelines.contains(consumer.creation()))
+            .forEach(
+                consumer ->
+                    facts.see(
+                        AssumedPipeline.class,
+                        model ->
+                            new AssumedPipeline(model.consumer(consumer), span.call().site())));
+      }
+    }
+
+    private EvidentTransaction.Reach whyUnreached(Span span) {
+      MethodSymbol method = span.method();
+      if (facts.scopes().stream().anyMatch(scope -> scope.begin().equals(span.call().site()))) {
+        return EvidentTransaction.Reach.RUN;
+      } else if (!mayRun.test(method)) {
+        return EvidentTransaction.Reach.SWITCHED_OFF;
+      }
+      return method.declaration().isPrivateHelper() && UncalledMethods.isOne(method)
+          ? EvidentTransaction.Reach.UNCALLED
+          : EvidentTransaction.Reach.UNREACHED;
+    }
+  }
+}

@@ -1,0 +1,130 @@
+package dev.eoslint.analyzer.dialect.evident;
+
+import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Statement;
+import dev.eoslint.analyzer.ir.TreeWalk;
+import dev.eoslint.analyzer.model.ProducerCall;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Recognizes the calls on a Kafka producer in one type, wherever that producer comes from. */
+record ProducerSyntax(TypeSymbol type) {
+  static final String BEGIN = ProducerCall.Kind.BEGIN.method();
+  static final String SEND_OFFSETS = ProducerCall.Kind.SEND_OFFSETS.method();
+  static final String EXECUTE = "executeInTransaction";
+  private static final String SEND = ProducerCall.Kind.SEND.method();
+  private static final Set<String> ENDS =
+      Set.of(ProducerCall.Kind.COMMIT.method(), ProducerCall.Kind.ABORT.method());
+
+  /** Returns the calls that {@code code} makes itself, without those of its lambdas and classes. */
+  static Stream<Expression.Call> callsIn(Statement code) {
+    List<Site> functions =
+        TreeWalk.find(Expression.class, code)
+            .flatMap(ProducerSyntax::bodiesOf)
+            .map(Statement::site)
+            .toList();
+    return TreeWalk.find(Expression.Call.class, code)
+        .filter(call -> functions.stream().noneMatch(body -> body.contains(call.site())));
+  }
+
+  /** Returns the code of a lambda or an anonymous class. */
+  static Stream<Statement> bodiesOf(Expression function) {
+    if (function instanceof Expression.Creation creation) {
+      return creation.body().stream()
+          .flatMap(body -> body.methods().stream())
+          .flatMap(method -> method.body().stream());
+    }
+    return function instanceof Expression.Lambda lambda ? Stream.of(lambda.body()) : Stream.empty();
+  }
+
+  boolean begins(Expression.Call call) {
+    return call.name().equals(BEGIN) && call.arguments().isEmpty() && isOnProducer(call);
+  }
+
+  boolean ends(Expression.Call call) {
+    return ENDS.contains(call.name()) || (call.name().equals("close") && isOnProducer(call));
+  }
+
+  boolean sends(Expression.Call call) {
+    return call.name().equals(SEND_OFFSETS) || (call.name().equals(SEND) && isOnProducer(call));
+  }
+
+  /**
+   * Returns the callback of Spring's {@code executeInTransaction}. Database helpers have that name
+   * too.
+   */
+  Optional<Statement> callbackOf(Expression.Call call) {
+    if (!call.name().equals(EXECUTE)
+        || call.arguments().size() != 1
+        || !(call.arguments().get(0) instanceof Expression.Lambda callback)
+        || callback.parameters().size() != 1
+        || new Code(call, type).callee().isPresent()) {
+      return Optional.empty();
+    }
+    String operations = callback.parameters().get(0).name();
+    return Optional.of(callback.body())
+        .filter(
+            body ->
+                typesOfReceiver(call)
+                        .anyMatch(each -> each.name().startsWith("org.springframework.kafka."))
+                    || TreeWalk.find(Expression.Call.class, body)
+                        .anyMatch(
+                            inner ->
+                                inner.name().equals(SEND)
+                                    && inner
+                                        .scope()
+                                        .filter(scope -> scope.isName(operations))
+                                        .isPresent()));
+  }
+
+  /** Returns the field that holds the receiver. */
+  Optional<TypeSymbol.FieldSymbol> fieldOf(Expression.Call call) {
+    return call.scope().flatMap(scope -> new Code(scope, type).field());
+  }
+
+  /** A database session has {@code beginTransaction()} too, but takes no records or offsets. */
+  private boolean isOnProducer(Expression.Call call) {
+    Optional<String> receiver = call.scope().flatMap(ProducerSyntax::spelling);
+    return typesOfReceiver(call).anyMatch(each -> KafkaTypes.isProducer(Optional.of(each)))
+        || (receiver.isPresent()
+            && new Code(call, type)
+                .callee()
+                .flatMap(method -> method.declaration().body())
+                .isEmpty()
+            && TreeWalk.find(Expression.Call.class, type.declaration())
+                .anyMatch(
+                    other ->
+                        other.scope().flatMap(ProducerSyntax::spelling).equals(receiver)
+                            && takesRecordOrOffsets(other)));
+  }
+
+  private Stream<JavaType> typesOfReceiver(Expression.Call call) {
+    return call.scope().flatMap(scope -> new Code(scope, type).type()).stream()
+        .flatMap(
+            declared ->
+                Stream.concat(
+                    Stream.of(declared),
+                    declared.symbol().stream().flatMap(TypeSymbol::allSuperTypes)));
+  }
+
+  private boolean takesRecordOrOffsets(Expression.Call call) {
+    return call.name().equals(SEND_OFFSETS)
+        || (call.name().equals(SEND)
+            && call.arguments().stream()
+                .limit(1)
+                .flatMap(record -> new Code(record, type).type().stream())
+                .anyMatch(each -> each.is(KafkaTypes.PRODUCER_RECORD)));
+  }
+
+  private static Optional<String> spelling(Expression receiver) {
+    return receiver instanceof Expression.Call getter
+        ? Optional.of(getter.scope().flatMap(Expression::lastName).orElse("") + "." + getter.name())
+        : receiver.lastName();
+  }
+}

@@ -1,0 +1,290 @@
+package dev.eoslint.analyzer.dialect.evident;
+
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.jdk.ExternalValues;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Method;
+import dev.eoslint.analyzer.ir.Statement;
+import dev.eoslint.analyzer.ir.TreeWalk;
+import dev.eoslint.analyzer.ir.TypeDeclaration;
+import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.model.MainSetting;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.Value;
+import dev.eoslint.analyzer.symbols.ConstantTexts;
+import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Traces a string back through the declarations, without running anything. What comes from outside
+ * is a variable named after its source: the key of a lookup, or a getter or field.
+ */
+public final class WrittenValues {
+  private static final int MOST_STEPS = 200;
+  private static final Set<String> SAME_AS_RECEIVER =
+      Set.of("toString", "trim", "strip", "orElseThrow");
+  private static final Set<String> SAME_AS_ARGUMENT =
+      Set.of("valueOf", "requireNonNull", "checkNotNull", "ofNullable");
+  private static final Set<String> COLLECTIONS =
+      Set.of("of", "asList", "singleton", "singletonList", "newArrayList", "copyOf");
+  private static final Set<String> WITH_DEFAULT =
+      Set.of(
+          "requireNonNullElse",
+          "firstNonNull",
+          "defaultIfBlank",
+          "defaultIfEmpty",
+          "defaultString",
+          "toString");
+  private static final Set<String> NAMED_BY_TOPIC =
+      Set.of("ProducerRecord", "TopicPartition", "ArrayList", "HashSet");
+
+  private final BiFunction<String, Site, Value> lookups;
+  private int steps;
+
+  private WrittenValues(BiFunction<String, Site, Value> lookups) {
+    this.lookups = lookups;
+  }
+
+  /**
+   * Returns the value of an expression. A collection stands for its elements, and a record or a
+   * partition for its topic.
+   *
+   * @param lookups gives the value under a key in settings that are not seen
+   */
+  public static Value of(
+      Expression expression, TypeSymbol in, BiFunction<String, Site, Value> lookups) {
+    return new WrittenValues(lookups).of(new Code(expression, in));
+  }
+
+  private Value of(Code code) {
+    Expression expression = code.expression();
+    if (++steps > MOST_STEPS || expression.isNull()) {
+      return Value.unknown();
+    } else if (expression instanceof Expression.Literal literal) {
+      return Value.known(literal.text(), literal.site());
+    } else if (expression instanceof Expression.Binary sum && sum.operator().equals("+")) {
+      return Value.concatenation(List.of(of(code.part(sum.left())), of(code.part(sum.right()))));
+    } else if (expression instanceof Expression.Cast cast) {
+      return of(code.part(cast.operand()));
+    } else if (expression instanceof Expression.ClassLiteral type) {
+      return source(code.in().resolve(type.type()).name(), code);
+    } else if (expression instanceof Expression.Conditional choice) {
+      return Value.oneOf(
+          List.of(of(code.part(choice.whenTrue())), of(code.part(choice.whenFalse()))));
+    } else if (expression instanceof Expression.Creation made) {
+      return NAMED_BY_TOPIC.contains(made.type().simpleName()) && !made.arguments().isEmpty()
+          ? of(code.part(made.arguments().get(0)))
+          : Value.unknown();
+    } else if (expression instanceof Expression.Call call) {
+      return code.callee()
+          .map(method -> ofOwnCall(call, method, code))
+          .orElseGet(() -> ofLibraryCall(call, code));
+    }
+    return code.local()
+        .map(local -> ofLocal(local, code.in()))
+        .or(() -> code.field().map(field -> ofField(field, code)))
+        .or(
+            () ->
+                ConstantTexts.of(expression, code.in())
+                    .map(text -> Value.known(text, expression.site())))
+        .or(
+            () ->
+                expression
+                    .lastName()
+                    .filter(name -> name.equals(name.toUpperCase(Locale.ROOT)))
+                    .map(name -> source(name, code)))
+        .orElseGet(Value::unknown);
+  }
+
+  private Value ofLocal(Variable local, TypeSymbol in) {
+    MethodSymbol method =
+        in.declaredMethods(each -> each.parameters().contains(local)).findFirst().orElse(null);
+    if (method == null) {
+      return Assignments.ofLocal(local, in).map(this::of).orElseGet(Value::unknown);
+    }
+    return Assignments.changesOf(local, in).findAny().isPresent()
+        ? Value.unknown()
+        : Value.oneOf(
+            Assignments.ofParameter(method, method.declaration().parameters().indexOf(local))
+                .stream()
+                .map(this::of)
+                .toList());
+  }
+
+  /**
+   * Two objects of one class, such as the settings of an input and of an output, have fields of
+   * their own.
+   */
+  private Value ofField(TypeSymbol.FieldSymbol field, Code use) {
+    String name = field.owner().qualifiedName() + "." + field.declaration().name();
+    if (use.expression() instanceof Expression.Select select
+        && select.variableName().isEmpty()
+        && !field.declaration().isStatic()) {
+      return source(holderOf(use.part(select.scope())) + name, use);
+    }
+    return Assignments.ofField(field)
+        .map(this::of)
+        .filter(value -> !value.hasPart(Value.Unknown.class))
+        .orElseGet(() -> source(name, use));
+  }
+
+  private Value ofOwnCall(Expression.Call call, MethodSymbol method, Code code) {
+    List<Statement.Return> exits =
+        TreeWalk.find(Statement.Return.class, method.declaration()).toList();
+    String holder = call.scope().map(scope -> holderOf(code.part(scope))).orElse("");
+    if (call.arguments().isEmpty()
+        && exits.size() == 1
+        && holder.isEmpty()
+        && method.owner().runsOnly(method)) {
+      Value result =
+          exits
+              .get(0)
+              .value()
+              .map(value -> of(new Code(value, method.owner())))
+              .orElseGet(Value::unknown);
+      if (!result.hasPart(Value.Unknown.class) && !(result instanceof Value.OneOf)) {
+        return result;
+      }
+    }
+    return lookup(call, code)
+        .orElseGet(() -> resultOf(holder + method.owner().qualifiedName(), call, code));
+  }
+
+  private Value ofLibraryCall(Expression.Call call, Code code) {
+    List<Code> arguments = call.arguments().stream().map(code::part).toList();
+    Optional<Code> receiver = call.scope().map(code::part);
+    if (arguments.isEmpty() && SAME_AS_RECEIVER.contains(call.name())) {
+      return receiver.map(this::of).orElseGet(Value::unknown);
+    } else if (!arguments.isEmpty() && SAME_AS_ARGUMENT.contains(call.name())) {
+      return of(arguments.get(0));
+    } else if (COLLECTIONS.contains(call.name())) {
+      return Value.oneOf(arguments.stream().map(this::of).toList());
+    } else if (arguments.size() == 2 && WITH_DEFAULT.contains(call.name())) {
+      return withDefault(of(arguments.get(0)), arguments.get(1));
+    } else if (arguments.size() == 1 && call.name().equals("orElse") && receiver.isPresent()) {
+      return withDefault(of(receiver.get()), arguments.get(0));
+    }
+    // The getters of records and of the JDK's objects return data, not settings.
+    return lookup(call, code)
+        .or(
+            () ->
+                receiver
+                    .flatMap(Code::type)
+                    .map(JavaType::name)
+                    .filter(
+                        type -> !type.startsWith("java.") && !type.startsWith("org.apache.kafka."))
+                    .map(type -> resultOf(holderOf(receiver.orElseThrow()) + type, call, code)))
+        .orElseGet(Value::unknown);
+  }
+
+  /** Reads {@code get(key)} and {@code getOrDefault(key, fallback)} under any of their names. */
+  private Optional<Value> lookup(Expression.Call call, Code code) {
+    List<Expression> arguments =
+        call.arguments().stream()
+            .filter(each -> !(each instanceof Expression.ClassLiteral))
+            .toList();
+    if (!call.name().startsWith("get") || arguments.isEmpty() || arguments.size() > 2) {
+      return Optional.empty();
+    }
+    return of(code.part(arguments.get(0)))
+        .text()
+        .or(
+            () ->
+                arguments
+                    .get(0)
+                    .lastName()
+                    .filter("TRANSACTIONAL_ID_CONFIG"::equals)
+                    .map(any -> MainSetting.TRANSACTIONAL_ID.key()))
+        .filter(key -> key.chars().anyMatch(Character::isLetter))
+        .map(key -> lookups.apply(key, call.site()))
+        .map(
+            value ->
+                arguments.size() == 2 ? withDefault(value, code.part(arguments.get(1))) : value);
+  }
+
+  private Value withDefault(Value value, Code fallback) {
+    return ExternalValues.withDefault(AbstractValue.of(value), AbstractValue.of(of(fallback)))
+        .asValue();
+  }
+
+  /** Generic code that names a topic after a class reads and writes those of the same classes. */
+  private Value resultOf(String owner, Expression.Call call, Code code) {
+    List<Value> arguments =
+        call.arguments().stream()
+            .map(code::part)
+            .filter(each -> each.type().filter(type -> type.is("java.lang.Class")).isEmpty())
+            .map(this::of)
+            .toList();
+    return arguments.stream().anyMatch(each -> each.hasPart(Value.Unknown.class))
+        ? Value.unknown()
+        : source(owner + "." + call.name() + arguments.stream().map(Value::display).toList(), code);
+  }
+
+  /**
+   * Returns what tells an object from others of its class; empty if it seems to be the only one.
+   */
+  private String holderOf(Code object) {
+    Expression expression = object.expression();
+    if (++steps > MOST_STEPS) {
+      return expression.site().toString();
+    } else if (expression instanceof Expression.Call call) {
+      return call.scope().map(scope -> holderOf(object.part(scope))).orElse("")
+          + call.name()
+          + call.arguments().stream().map(each -> of(object.part(each)).display()).toList();
+    } else if (expression instanceof Expression.Creation made) {
+      return made.arguments().stream()
+          .flatMap(each -> of(object.part(each)).text().stream())
+          .collect(Collectors.joining());
+    }
+    Optional<Variable> variable =
+        object.local().or(() -> object.field().map(TypeSymbol.FieldSymbol::declaration));
+    if (variable.isEmpty()) {
+      return expression
+          .lastName()
+          .filter(any -> expression instanceof Expression.Select)
+          .orElse("");
+    }
+    List<Code> values = valuesOf(object);
+    return values.isEmpty()
+        ? variable.filter(own -> hasSibling(own, object)).map(Variable::name).orElse("")
+        : values.stream().map(this::holderOf).distinct().sorted().collect(Collectors.joining());
+  }
+
+  private static List<Code> valuesOf(Code variable) {
+    Variable local = variable.local().orElse(null);
+    if (local == null) {
+      return variable.field().flatMap(Assignments::ofField).stream().toList();
+    }
+    return variable
+        .in()
+        .declaredMethods(each -> each.parameters().contains(local))
+        .findFirst()
+        .map(
+            method ->
+                Assignments.ofParameter(method, method.declaration().parameters().indexOf(local)))
+        .orElseGet(() -> Assignments.ofLocal(local, variable.in()).stream().toList());
+  }
+
+  private static boolean hasSibling(Variable own, Code use) {
+    TypeDeclaration type =
+        use.field().map(TypeSymbol.FieldSymbol::owner).orElse(use.in()).declaration();
+    return Stream.concat(Stream.of(type.fields()), type.methods().stream().map(Method::parameters))
+        .filter(group -> group.contains(own))
+        .flatMap(List::stream)
+        .anyMatch(
+            other ->
+                !other.name().equals(own.name()) && other.type().name().equals(own.type().name()));
+  }
+
+  private static Value source(String name, Code use) {
+    return new Value.External(name, Optional.empty(), List.of(use.expression().site()));
+  }
+}

@@ -1,0 +1,89 @@
+package dev.eoslint.analyzer.dialect.spring.factory;
+
+import dev.eoslint.analyzer.engine.query.Reporting;
+import dev.eoslint.analyzer.facts.ClientFact;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Method;
+import dev.eoslint.analyzer.ir.TreeWalk;
+import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.model.MainSetting;
+import dev.eoslint.analyzer.symbols.ConstantTexts;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** What a subclass of a factory does to the settings, where it overrides how clients are made. */
+record FactorySubclass(TypeSymbol type) {
+  private static final Set<String> BY_KEY = Set.of("put", "putIfAbsent", "setProperty", "remove");
+
+  void applyTo(ClientFact client) {
+    List<Method> overrides =
+        type.declaration().methods().stream()
+            .filter(
+                method -> method.name().startsWith("create") || method.name().endsWith("Configs"))
+            .toList();
+    if (!overrides.stream().allMatch(this::leavesMainSettings)) {
+      Overrides.UNKNOWN.applyTo(client);
+    } else if (!overrides.isEmpty()) {
+      client.configure(
+          client.configs().stream()
+              .map(config -> config.withUnreadSource("the class " + type.displayName()))
+              .toList());
+    }
+  }
+
+  /** It may copy the settings, set other keys, and hand the result to Spring or Kafka. */
+  private boolean leavesMainSettings(Method method) {
+    List<Variable> maps =
+        Stream.concat(method.parameters().stream(), TreeWalk.find(Variable.class, method))
+            .filter(
+                each ->
+                    each.type().isInferred()
+                        || each.type().simpleName().matches("\\w*Map|Properties"))
+            .toList();
+    Predicate<Expression> isMap = code -> maps.stream().anyMatch(map -> code.isName(map.name()));
+    return maps.stream()
+            .flatMap(map -> map.initialiser().stream())
+            .allMatch(value -> isCopy(value, isMap))
+        && TreeWalk.find(Expression.Call.class, method).allMatch(call -> isHarmless(call, isMap));
+  }
+
+  private static boolean isCopy(Expression value, Predicate<Expression> isMap) {
+    return isMap.test(value)
+        || isInherited(value)
+        || (value instanceof Expression.Creation copy
+            && copy.arguments().stream().allMatch(each -> isCopy(each, isMap)));
+  }
+
+  private boolean isHarmless(Expression.Call call, Predicate<Expression> isMap) {
+    if (BY_KEY.contains(call.name()) && !call.arguments().isEmpty()) {
+      Expression key = call.arguments().get(0);
+      return ConstantTexts.of(key, type)
+          .or(
+              () ->
+                  key.lastName()
+                      .filter(name -> name.endsWith("_CONFIG"))
+                      .map(name -> name.replace("_CONFIG", "")))
+          .filter(name -> MainSetting.namedIn(name).findAny().isEmpty())
+          .isPresent();
+    } else if (isInherited(call)) {
+      return call.arguments().stream()
+          .allMatch(
+              each ->
+                  each.simpleName()
+                      .filter(name -> isMap.test(each) || type.field(name).isEmpty())
+                      .isPresent());
+    }
+    return Reporting.isReport(call.name())
+        || (call.scope().filter(isMap).isPresent()
+            ? call.name().startsWith("get") || call.name().equals("containsKey")
+            : call.arguments().stream().noneMatch(isMap));
+  }
+
+  private static boolean isInherited(Expression code) {
+    return code instanceof Expression.Call call
+        && call.scope().filter(Expression.Super.class::isInstance).isPresent();
+  }
+}

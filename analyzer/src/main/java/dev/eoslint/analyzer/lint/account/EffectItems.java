@@ -1,0 +1,161 @@
+package dev.eoslint.analyzer.lint.account;
+
+import dev.eoslint.analyzer.model.CallStep;
+import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.EvidentTransaction;
+import dev.eoslint.analyzer.model.Flow;
+import dev.eoslint.analyzer.model.Grounds;
+import dev.eoslint.analyzer.model.IdempotencyEvidence;
+import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.rule.Finding;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Accounts for the calls in transactions, and for the transactions that have none, in one
+ * environment.
+ */
+record EffectItems(KafkaApplication application, MainFindings findings) {
+
+  Stream<CheckedItem> all() {
+    List<EvidentTransaction> evident = application.protocol().evident().transactions();
+    Map<Site, List<Effect>> byBegin = new TreeMap<>();
+    application
+        .transactions()
+        .forEach(
+            each ->
+                byBegin
+                    .computeIfAbsent(each.begin(), first -> new ArrayList<>())
+                    .addAll(each.effects()));
+    evident.stream()
+        .filter(each -> each.reach() == EvidentTransaction.Reach.RUN || !each.effects().isEmpty())
+        .forEach(
+            each ->
+                byBegin
+                    .computeIfAbsent(each.site(), first -> new ArrayList<>())
+                    .addAll(each.effects()));
+    Set<Site> run =
+        evident.stream()
+            .filter(each -> each.reach() == EvidentTransaction.Reach.RUN)
+            .map(EvidentTransaction::site)
+            .collect(Collectors.toSet());
+    List<CheckedItem> notRun =
+        evident.stream()
+            .filter(each -> !run.contains(each.site()))
+            .map(EffectItems::ofUnreached)
+            .toList();
+    notRun.forEach(item -> byBegin.remove(item.site(), List.of()));
+    return Stream.of(
+            notRun.stream(),
+            byBegin.entrySet().stream().flatMap(each -> of(each.getKey(), each.getValue())),
+            application.flows().stream().filter(Flow::isTransactional).flatMap(this::ofUnseenCalls))
+        .flatMap(Function.identity());
+  }
+
+  Stream<CheckedItem> of(Site begin, List<Effect> effects) {
+    List<Effect> writes =
+        effects.stream().filter(each -> each.repetition() != Effect.Repetition.READS_ONLY).toList();
+    return writes.isEmpty()
+        ? Stream.of(
+            Items.EFFECTS.passed(
+                begin, "No call that was followed in this transaction changes another system."))
+        : writes.stream().flatMap(this::of);
+  }
+
+  private static CheckedItem ofUnreached(EvidentTransaction transaction) {
+    Site site = transaction.site();
+    return switch (transaction.reach()) {
+      case SWITCHED_OFF ->
+          Items.EFFECTS.setAside(
+              site, "This transaction does not run, since its bean or its flag is off.");
+      case UNCALLED ->
+          Items.EFFECTS.setAside(
+              site, "This transaction does not run, since nothing calls its private method.");
+      case RUN, UNREACHED ->
+          Items.EFFECTS.notChecked(
+              site,
+              "This transaction was not reached, so its calls were not checked. A setting may switch it off.",
+              "If production switches it on, name those settings under 'configuration' in .eoslint.yml.");
+    };
+  }
+
+  private Stream<CheckedItem> of(Effect effect) {
+    Site site = inOwnCode(effect);
+    Optional<IdempotencyEvidence> guard =
+        effect.evidence().stream().filter(IdempotencyEvidence::accepted).findFirst();
+    boolean understood =
+        effect.basis() == Effect.Basis.CODE || effect.basis() == Effect.Basis.SCHEMA_WITHOUT_KEY;
+    Finding finding =
+        findings
+            .about(MainCheck.EFFECTS, site)
+            .filter(
+                each ->
+                    each.site().equals(site)
+                        || (guard.isEmpty()
+                            && effect.repetition() != Effect.Repetition.SAME_END_STATE))
+            .orElse(null);
+    if (finding != null) {
+      return MainFindings.itemOf(
+          finding,
+          Items.EFFECTS,
+          info ->
+              guard.isPresent() || effect.failsOnRetry()
+                  ? Items.EFFECTS.passed(site, MainFindings.explanationOf(info))
+                  : MainFindings.undecided(info, Items.EFFECTS));
+    } else if (guard.isPresent()) {
+      String reason = "'%s' is guarded: %s.".formatted(effect.call(), guard.get().description());
+      return Stream.of(
+          guard.get().kind() == IdempotencyEvidence.Kind.DECLARED
+              ? Items.EFFECTS.accepted(site, reason)
+              : Items.EFFECTS.passed(site, reason));
+    } else if (effect.repetition() == Effect.Repetition.SAME_END_STATE
+        || (understood && !effect.isUnguarded())) {
+      return Stream.of(
+          Items.EFFECTS.passed(site, "A repeat of '%s' adds nothing.".formatted(effect.call())));
+    }
+    return Stream.of(
+        Items.EFFECTS.notChecked(
+            site,
+            "It is not known what a repeat of '%s' does.".formatted(effect.call()),
+            "Describe the call under 'effects' in .eoslint.yml."));
+  }
+
+  private static Site inOwnCode(Effect effect) {
+    return Stream.concat(effect.path().stream().map(CallStep::site), Stream.of(effect.site()))
+        .filter(site -> site.library().isEmpty())
+        .reduce((outer, inner) -> inner)
+        .orElse(effect.site());
+  }
+
+  /** Of code that only sends, just the statements of its transactions count. */
+  private Stream<CheckedItem> ofUnseenCalls(Flow flow) {
+    return Stream.concat(flow.unseenWork().gaps().stream(), flow.grounds().gaps().stream())
+        .filter(
+            gap -> gap.kind() == Grounds.GapKind.UNSEEN_CODE && gap.doubt() != Grounds.Doubt.LOSS)
+        .filter(
+            gap ->
+                flow.origin().kind() != Flow.Kind.PRODUCER
+                    || application.protocol().evident().transactions().stream()
+                        .flatMap(each -> each.code().stream())
+                        .anyMatch(code -> code.contains(gap.site())))
+        .filter(
+            gap ->
+                application.transactions().stream()
+                    .flatMap(each -> each.actions().stream())
+                    .noneMatch(judged -> judged.site().equals(gap.site())))
+        .map(
+            gap ->
+                Items.EFFECTS.notChecked(
+                    gap.site().library().isEmpty() ? gap.site() : flow.entry(),
+                    gap.reason(),
+                    gap.remedy()));
+  }
+}

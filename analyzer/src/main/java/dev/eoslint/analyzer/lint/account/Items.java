@@ -1,0 +1,50 @@
+package dev.eoslint.analyzer.lint.account;
+
+import dev.eoslint.analyzer.model.CoverageGap;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.rule.Finding;
+import java.util.List;
+
+/** Makes the items of one check. */
+record Items(MainCheck check) {
+  static final Items IDS = new Items(MainCheck.TRANSACTIONAL_ID);
+  static final Items EFFECTS = new Items(MainCheck.EFFECTS);
+  static final String NAME_FILE =
+      "Name the file with production's settings under 'configuration' in .eoslint.yml.";
+  static final String SUPPRESS = "Review it, and suppress it with a reason.";
+
+  CheckedItem passed(Site site, String reason) {
+    return of(site, CheckedItem.Outcome.PASSED, reason);
+  }
+
+  CheckedItem notApplicable(Site site, String reason) {
+    return of(site, CheckedItem.Outcome.NOT_APPLICABLE, reason);
+  }
+
+  CheckedItem accepted(Site site, String reason) {
+    return of(site, CheckedItem.Outcome.ACCEPTED, reason);
+  }
+
+  CheckedItem setAside(Site site, String reason) {
+    return new CheckedItem(
+        check, site, CheckedItem.Outcome.NOT_APPLICABLE, reason, "", true, List.of());
+  }
+
+  CheckedItem notChecked(Site site, String reason, String step) {
+    return new CheckedItem(
+        check, site, CheckedItem.Outcome.NOT_CHECKED, reason, step, false, List.of());
+  }
+
+  CheckedItem notChecked(CoverageGap gap) {
+    return notChecked(gap.site(), gap.reason(), gap.remedy());
+  }
+
+  CheckedItem failed(Site site, List<Finding> findings) {
+    return new CheckedItem(
+        check, site, CheckedItem.Outcome.FAILED, findings.get(0).message(), "", false, findings);
+  }
+
+  private CheckedItem of(Site site, CheckedItem.Outcome outcome, String reason) {
+    return new CheckedItem(check, site, outcome, reason, "", false, List.of());
+  }
+}

@@ -1,0 +1,82 @@
+package dev.eoslint.analyzer.lint.account;
+
+import dev.eoslint.analyzer.analysis.ReadApplication;
+import dev.eoslint.analyzer.model.CoverageGap;
+import dev.eoslint.analyzer.model.DeployedModel;
+import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.source.SourceTree;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Lists the items of the four main checks, with their outcomes. */
+public final class MainCheckSurvey {
+  private MainCheckSurvey() {}
+
+  /**
+   * Returns the items of all analyzed code, by place and check.
+   *
+   * @param findings those of the rules, with the infos and the suppressed ones
+   * @param runs whether a rule is on in a file
+   */
+  public static List<CheckedItem> of(
+      ReadApplication read,
+      List<DeployedModel> deployed,
+      List<CoverageGap> gaps,
+      List<Finding> findings,
+      BiPredicate<String, String> runs) {
+    MainFindings main = new MainFindings(findings);
+    List<CheckedItem> followed =
+        Stream.concat(
+                main.failures(),
+                deployed.stream()
+                    .flatMap(model -> in(model.application(), main, read.withLibraries())))
+            .toList();
+    Map<MainFindings.Place, CheckedItem> worst = new LinkedHashMap<>();
+    Stream.concat(followed.stream(), new UnfollowedItems(read, followed).all(gaps))
+        .sorted(
+            Comparator.comparing(CheckedItem::site)
+                .thenComparing(CheckedItem::check)
+                .thenComparing(CheckedItem::outcome)
+                .thenComparing(CheckedItem::reason))
+        .forEach(
+            item -> worst.putIfAbsent(new MainFindings.Place(item.check(), item.site()), item));
+    return worst.values().stream().map(item -> unlessOff(item, runs)).toList();
+  }
+
+  private static Stream<CheckedItem> in(
+      KafkaApplication application, MainFindings findings, SourceTree sources) {
+    EffectItems effects = new EffectItems(application, findings);
+    return Stream.of(
+            new ConsumerItems(application, findings).all(),
+            new IdItems(application, findings).all(),
+            new UndecidedSettings(application, sources, site -> true)
+                .all().stream()
+                    .map(each -> new Items(MainCheck.of(each.setting())).notChecked(each.gap())),
+            effects.all(),
+            new StreamsItems(application, effects).all())
+        .flatMap(Function.identity());
+  }
+
+  private static CheckedItem unlessOff(CheckedItem item, BiPredicate<String, String> runs) {
+    Predicate<String> isOn = rule -> runs.test(rule, item.site().file());
+    boolean counts =
+        switch (item.outcome()) {
+          case FAILED -> item.findings().stream().map(Finding::rule).anyMatch(isOn);
+          case NOT_CHECKED -> isOn.test(item.check().mainRule());
+          case ACCEPTED, PASSED, NOT_APPLICABLE -> true;
+        };
+    return counts
+        ? item
+        : new Items(item.check())
+            .accepted(
+                item.site(),
+                item.reason() + " The settings turn its rule off, or make it an info.");
+  }
+}

@@ -1,0 +1,96 @@
+package dev.eoslint.analyzer.lint.account;
+
+import dev.eoslint.analyzer.model.Environments;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.rule.Severity;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The findings of the four checks, by the places that they speak of. */
+final class MainFindings {
+  private final Map<Place, List<Finding>> byOwnPlace = new LinkedHashMap<>();
+  private final Map<Place, List<Finding>> byRelatedPlace = new HashMap<>();
+
+  record Place(MainCheck check, Site site) {}
+
+  MainFindings(List<Finding> findings) {
+    findings.stream()
+        .sorted()
+        .forEach(
+            finding ->
+                MainCheck.of(finding.rule())
+                    .ifPresent(
+                        check -> {
+                          byOwnPlace
+                              .computeIfAbsent(
+                                  new Place(check, finding.site()), first -> new ArrayList<>())
+                              .add(finding);
+                          finding
+                              .related()
+                              .forEach(
+                                  place ->
+                                      byRelatedPlace
+                                          .computeIfAbsent(
+                                              new Place(check, place.site()),
+                                              first -> new ArrayList<>())
+                                          .add(finding));
+                        }));
+  }
+
+  Stream<CheckedItem> failures() {
+    return byOwnPlace.entrySet().stream()
+        .filter(each -> each.getValue().stream().anyMatch(MainFindings::fails))
+        .map(
+            each ->
+                new Items(each.getKey().check())
+                    .failed(
+                        each.getKey().site(),
+                        each.getValue().stream().filter(MainFindings::fails).toList()));
+  }
+
+  /** Returns the most severe finding at a place, or else the most severe one that points to it. */
+  Optional<Finding> about(MainCheck check, Site site) {
+    Place place = new Place(check, site);
+    return byOwnPlace.getOrDefault(place, byRelatedPlace.getOrDefault(place, List.of())).stream()
+        .max(Comparator.comparing(Finding::severity));
+  }
+
+  /**
+   * Returns the item of a finding, unless it is among the {@link #failures}.
+   *
+   * @param ofInfo weighs an info that neither an example folder nor weak evidence explains
+   */
+  static Stream<CheckedItem> itemOf(
+      Finding finding, Items items, Function<Finding, CheckedItem> ofInfo) {
+    if (fails(finding)) {
+      return Stream.empty();
+    } else if (Environments.isExampleOrTest(finding.site())) {
+      return Stream.of(
+          items.notChecked(
+              finding.site(),
+              finding.message() + " Its file is taken for an example or a test.",
+              "Fix it if production runs this code, or else exclude its folder."));
+    }
+    return Stream.of(finding.lowered() ? undecided(finding, items) : ofInfo.apply(finding));
+  }
+
+  static CheckedItem undecided(Finding info, Items items) {
+    return items.notChecked(info.site(), info.message(), info.fix());
+  }
+
+  static String explanationOf(Finding info) {
+    return info.message() + " " + info.why();
+  }
+
+  private static boolean fails(Finding finding) {
+    return finding.severity() != Severity.INFO;
+  }
+}

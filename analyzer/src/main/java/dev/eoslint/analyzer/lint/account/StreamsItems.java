@@ -1,0 +1,47 @@
+package dev.eoslint.analyzer.lint.account;
+
+import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.model.MainSetting;
+import dev.eoslint.analyzer.model.SettingResolver;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.StreamsApplication;
+import java.util.stream.Stream;
+
+/** Accounts for the applications of Kafka Streams that ask for exactly-once. */
+record StreamsItems(KafkaApplication application, EffectItems effects) {
+
+  Stream<CheckedItem> all() {
+    return application.streams().applications().stream()
+        .flatMap(
+            streams ->
+                SettingResolver.possible(streams, "processing.guarantee")
+                    .filter(
+                        setting ->
+                            SettingResolver.textOf(setting)
+                                .filter(text -> text.startsWith("exactly_once"))
+                                .isPresent())
+                    .limit(1)
+                    .flatMap(setting -> of(streams, setting.site())));
+  }
+
+  private Stream<CheckedItem> of(StreamsApplication streams, Site guarantee) {
+    return Stream.concat(
+        Stream.of(MainSetting.values())
+            .map(
+                setting ->
+                    new Items(MainCheck.of(setting))
+                        .passed(
+                            guarantee,
+                            "Under exactly-once, Kafka Streams sets %s itself."
+                                .formatted(setting.key()))),
+        effects.of(
+            guarantee,
+            application.streams().steps().stream()
+                .filter(step -> step.module().equals(streams.module()))
+                .flatMap(step -> step.actions().stream())
+                .filter(Effect.class::isInstance)
+                .map(Effect.class::cast)
+                .toList()));
+  }
+}

@@ -1,0 +1,21 @@
+package dev.eoslint.analyzer.model;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/** What the syntax shows, whether or not the interpreter could follow it. */
+@Internal
+public record EvidentFacts(List<EvidentTransaction> transactions, List<TopicSource> topics) {
+  static final EvidentFacts NONE = new EvidentFacts(List.of(), List.of());
+
+  /** Copies the lists. */
+  public EvidentFacts {
+    transactions = List.copyOf(transactions);
+    topics = List.copyOf(topics);
+  }
+
+  /** Returns the sources of the topics of a send, or of the consumer that is created at a site. */
+  public Stream<Value> topicsOf(Site user) {
+    return topics.stream().filter(each -> each.user().equals(user)).map(TopicSource::source);
+  }
+}

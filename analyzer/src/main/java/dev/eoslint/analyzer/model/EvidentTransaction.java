@@ -1,0 +1,36 @@
+package dev.eoslint.analyzer.model;
+
+import java.util.List;
+
+/**
+ * A Kafka transaction that the syntax shows. It supports no error and no verdict.
+ *
+ * @param site its begin, or the send that needs it
+ * @param code its statements
+ * @param effects those that are in no {@link TransactionScope}, as the producer was not followed
+ */
+@Internal
+public record EvidentTransaction(
+    Site site,
+    boolean bySend,
+    Reach reach,
+    List<Site> code,
+    List<Site> sends,
+    List<Effect> effects) {
+  /** Whether the analysis has run it. */
+  public enum Reach {
+    RUN,
+    /** Its bean or a flag is off. */
+    SWITCHED_OFF,
+    /** Its method is private, and nothing calls it. */
+    UNCALLED,
+    UNREACHED
+  }
+
+  /** Copies the lists. */
+  public EvidentTransaction {
+    code = List.copyOf(code);
+    sends = List.copyOf(sends);
+    effects = List.copyOf(effects);
+  }
+}
