@@ -122,6 +122,27 @@ final class DiagnosticsTest extends EditorTestBase {
   }
 
   @Test
+  void showsAnUncheckedIdAsAFindingOnRequest() {
+    Path sender = project.relay().resolveSibling("Sender.java");
+    editor.open(
+        sender,
+        """
+        import org.apache.kafka.clients.producer.KafkaProducer;
+
+        class Sender {
+          public static void main(String[] args) {
+            var settings = new java.util.Properties();
+            settings.put("transactional.id", System.getenv("TX"));
+            new KafkaProducer<String, String>(settings).initTransactions();
+          }
+        }
+        """);
+    assertThat(editor.settled().codes(sender)).doesNotContain("not-checked");
+    editor.open(project.settings(), "failOnUnchecked: true");
+    assertThat(editor.settled().codes(sender)).contains("not-checked");
+  }
+
+  @Test
   void explainsTheRuleOfAFindingAndOfASuppression() {
     editor.open(project.consumer(), CONSUMER + "# eoslint:ignore[random-transactional-id] why\n");
     editor.settled();

@@ -105,7 +105,7 @@ public final class Checker {
       LintResult result =
           entries.isEmpty() && base.isEmpty()
               ? lint(request, linter.forRevisions())
-              : compare(entries, base);
+              : BaselinedItems.acceptIn(compare(entries, base), entries);
       requireConfiguration(result);
       return result.withMinimumSeverity(request.settings().minimumSeverity());
     } catch (BaselineException | GitException unusable) {

@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.RuleCatalogue;
+import dev.eoslint.analyzer.lint.account.MainCheckAccount;
 import dev.eoslint.analyzer.lint.suppression.SiblingRules;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.guarantee.GuaranteeMap;
@@ -103,7 +104,8 @@ record MergeBaseRun(
       throws GitException, IOException {
     Set<String> rules =
         open.stream().map(each -> SiblingRules.generalOf(each.rule())).collect(Collectors.toSet());
-    if (rules.contains(RunScope.UNUSED_SUPPRESSION)) {
+    // The findings of these two depend on which other rules run.
+    if (rules.contains(RunScope.UNUSED_SUPPRESSION) || rules.contains(MainCheckAccount.RULE)) {
       return compare(base, keys, progress);
     }
     Severity lowest =

@@ -24,7 +24,7 @@ final class RunKeys {
         result.sources());
   }
 
-  private static Map<Finding, FindingKey> keysOf(List<Finding> findings, LintResult result) {
+  static Map<Finding, FindingKey> keysOf(List<Finding> findings, LintResult result) {
     Mistakes mistakes = result.mistakes();
     return FindingKeys.of(
         findings,

@@ -5,6 +5,8 @@ import dev.eoslint.analyzer.kotlin.KotlinText;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.RuleCatalogue;
+import dev.eoslint.analyzer.lint.account.MainCheck;
+import dev.eoslint.analyzer.lint.account.MainCheckAccount;
 import dev.eoslint.analyzer.lint.suppression.SiblingRules;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.rule.Finding;
@@ -50,8 +52,17 @@ final class RunScope {
             .map(SiblingRules::generalOf)
             .collect(Collectors.toSet());
     rules.removeIf(rule -> partial.contains(SiblingRules.generalOf(rule)));
-    if (!rules.containsAll(catalogue.onByDefault()) || minimum != Severity.INFO) {
+    boolean allRan =
+        catalogue.onByDefault().stream()
+            .allMatch(rule -> rules.contains(rule) || rule.equals(MainCheckAccount.RULE));
+    if (!allRan || minimum != Severity.INFO) {
       rules.remove(UNUSED_SUPPRESSION);
+    }
+    // A main check that is left out of this run has no undecided items.
+    if (settings.selective()
+        && catalogue.names().stream()
+            .anyMatch(rule -> MainCheck.of(rule).isPresent() && !rules.contains(rule))) {
+      rules.remove(MainCheckAccount.RULE);
     }
   }
 

@@ -1,6 +1,8 @@
 package dev.eoslint.analyzer.lint;
 
+import dev.eoslint.analyzer.lint.account.MainCheckAccount;
 import dev.eoslint.analyzer.model.CoverageGap;
+import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.guarantee.Guarantee;
 import dev.eoslint.analyzer.model.guarantee.PipelineVerdict;
@@ -25,6 +27,7 @@ import java.util.stream.Stream;
  *     natural order; they are not among {@code gaps}
  * @param partialRules the rules that may have findings below the minimum severity, which the result
  *     lacks
+ * @param mainChecks how each transactional client, transaction and call has ended
  */
 public record Coverage(
     int producers,
@@ -35,7 +38,8 @@ public record Coverage(
     List<CoverageGap> gaps,
     int unknownPipelines,
     List<CoverageGap> gapsWithFinding,
-    Set<String> partialRules) {
+    Set<String> partialRules,
+    @Internal MainCheckAccount mainChecks) {
 
   /** No clients and no gaps. */
   public static final Coverage EMPTY = new Coverage(0, 0, 0, 0, 0, List.of());
@@ -44,6 +48,30 @@ public record Coverage(
     gaps = gaps.stream().distinct().sorted().toList();
     gapsWithFinding = gapsWithFinding.stream().distinct().sorted().toList();
     partialRules = Set.copyOf(partialRules);
+  }
+
+  /** Creates a coverage without the items of the main checks. */
+  public Coverage(
+      int producers,
+      int consumers,
+      int streamsApplications,
+      int pipelines,
+      int partlyKnownClients,
+      List<CoverageGap> gaps,
+      int unknownPipelines,
+      List<CoverageGap> gapsWithFinding,
+      Set<String> partialRules) {
+    this(
+        producers,
+        consumers,
+        streamsApplications,
+        pipelines,
+        partlyKnownClients,
+        gaps,
+        unknownPipelines,
+        gapsWithFinding,
+        partialRules,
+        MainCheckAccount.NONE);
   }
 
   /** Creates the coverage of a run that lacks no finding. */
@@ -131,7 +159,8 @@ public record Coverage(
         others,
         unknownPipelines,
         withFinding,
-        partialRules);
+        partialRules,
+        mainChecks);
   }
 
   Coverage withPartialRules(Set<String> rules) {
@@ -144,7 +173,24 @@ public record Coverage(
         gaps,
         unknownPipelines,
         gapsWithFinding,
-        rules);
+        rules,
+        mainChecks);
+  }
+
+  /** Returns the same counts and gaps with other items of the main checks. */
+  @Internal
+  public Coverage withMainChecks(MainCheckAccount account) {
+    return new Coverage(
+        producers,
+        consumers,
+        streamsApplications,
+        pipelines,
+        partlyKnownClients,
+        gaps,
+        unknownPipelines,
+        gapsWithFinding,
+        partialRules,
+        account);
   }
 
   /** Returns the gaps at the given sites, and counts only those of {@code all} that start there. */
@@ -159,7 +205,8 @@ public record Coverage(
         gaps.stream().filter(gap -> sites.test(gap.site())).toList(),
         unknownPipelines - unknownAmong(dropped),
         gapsWithFinding.stream().filter(gap -> sites.test(gap.site())).toList(),
-        partialRules);
+        partialRules,
+        mainChecks);
   }
 
   static int unknownAmong(List<PipelineVerdict> pipelines) {

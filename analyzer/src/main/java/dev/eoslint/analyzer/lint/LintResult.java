@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.lint;
 
 import dev.eoslint.analyzer.fix.Fixes;
+import dev.eoslint.analyzer.lint.account.MainCheckAccount;
 import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Confidence;
@@ -243,10 +244,21 @@ public record LintResult(
     Set<Finding> closed =
         accepted.all().flatMap(each -> each.unfolded().stream()).collect(Collectors.toSet());
     return with(
-        withParts(part -> !closed.contains(part)),
-        Stream.of(notices, notes, accepted.staleEntries()).flatMap(List::stream).sorted().toList(),
-        accepted,
-        guarantees);
+            withParts(part -> !closed.contains(part)),
+            Stream.of(notices, notes, accepted.staleEntries())
+                .flatMap(List::stream)
+                .sorted()
+                .toList(),
+            accepted,
+            guarantees)
+        .withMainChecks(
+            coverage.mainChecks().withKnown(accepted.baselined(), accepted.preexisting()));
+  }
+
+  /** Returns this result with other items of the main checks. */
+  @Internal
+  public LintResult withMainChecks(MainCheckAccount account) {
+    return with(coverage.withMainChecks(account), owners);
   }
 
   /**
@@ -297,7 +309,8 @@ public record LintResult(
     List<Finding> outside =
         Stream.concat(withParts(selected.negate()).stream(), known.all().filter(selected.negate()))
             .toList();
-    return filter(selected, sites, owners.withOutside(outside));
+    return filter(selected, sites, owners.withOutside(outside))
+        .withMainChecks(coverage.mainChecks().restrictedTo(selected, sites));
   }
 
   /** Returns this result with other versions of some parts of its open findings. */
@@ -316,6 +329,10 @@ public record LintResult(
   /** Returns this result with some findings harming only the applications of these callers. */
   @Internal
   public LintResult blaming(Map<Finding, List<EffectCallers.Caller>> callers) {
+    return with(coverage, owners.narrowedTo(callers));
+  }
+
+  private LintResult with(Coverage covered, FindingOwners harmed) {
     return new LintResult(
         root,
         findings,
@@ -324,13 +341,13 @@ public record LintResult(
         rules,
         summary,
         sources,
-        coverage,
+        covered,
         docsUrl,
         known,
         guarantees,
         fixes,
         mistakes,
-        owners.narrowedTo(callers));
+        harmed);
   }
 
   /** Returns this result without the findings of lower confidence. */

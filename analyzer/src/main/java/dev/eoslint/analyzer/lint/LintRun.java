@@ -8,11 +8,11 @@ import dev.eoslint.analyzer.analysis.UnitModels;
 import dev.eoslint.analyzer.dialect.effect.catalogue.DeclaredClient;
 import dev.eoslint.analyzer.fix.Fixes;
 import dev.eoslint.analyzer.kotlin.ClassLocations;
-import dev.eoslint.analyzer.kotlin.KotlinText;
+import dev.eoslint.analyzer.lint.account.MainCheckAccount;
+import dev.eoslint.analyzer.lint.account.MainCheckSurvey;
 import dev.eoslint.analyzer.lint.peer.Neighborhood;
 import dev.eoslint.analyzer.lint.peer.OwnMap;
 import dev.eoslint.analyzer.lint.peer.PeerFiles;
-import dev.eoslint.analyzer.lint.suppression.SuppressionReader;
 import dev.eoslint.analyzer.model.Client;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Demand;
@@ -24,7 +24,6 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.guarantee.PipelineVerdict;
 import dev.eoslint.analyzer.project.Project;
 import dev.eoslint.analyzer.rule.Finding;
-import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleDescription;
 import dev.eoslint.analyzer.source.DeepStack;
@@ -189,11 +188,7 @@ final class LintRun {
         runner.judge(
             UnmatchedGuarantee.class,
             () -> promised ? UnmatchedGuarantee.in(promises.get(), covered) : List.of()));
-    Suppressions divided = divide(judged, runner, sources, read);
-    List<Finding> open = divided.open().stream().filter(this::isEnabled).toList();
-    Mistakes mistakes = new Mistakes(amongPeers, runner.problems(), runner.byDefault(), profiles);
-    RepeatedMistakes repeatedMistakes =
-        new RepeatedMistakes(amongPeers, new MissingLines(runner.problems()));
+    boolean allRead = unusedIsCertain();
     Judged verdicts = verdicts(promises);
     notices.removeIf(
         notice ->
@@ -217,6 +212,20 @@ final class LintRun {
                   .stream()
                   .toList());
     }
+    SuppressionStep.Result silenced =
+        new SuppressionStep(catalogue, runner, sources, read)
+            .run(judged, mainChecks(read, deployed, coverage, judged), allRead);
+    Suppressions divided = silenced.findings();
+    MainCheckAccount account =
+        silenced
+            .items()
+            .accountOf(
+                finding -> owners.isSelected(finding, selection::contains),
+                site -> selection.contains(site.file()));
+    List<Finding> open = divided.open().stream().filter(this::isEnabled).toList();
+    Mistakes mistakes = new Mistakes(amongPeers, runner.problems(), runner.byDefault(), profiles);
+    RepeatedMistakes repeatedMistakes =
+        new RepeatedMistakes(amongPeers, new MissingLines(runner.problems()));
     // A peer that cannot be read concerns every path, and is no gap in this repository.
     notices.addAll(neighborhood.notices());
     // A comment outside the selection may look unused only because its module was not analyzed.
@@ -234,7 +243,8 @@ final class LintRun {
         summary(reported, read, usesKafka || skipped.isPresent()),
         read.withLibraries(),
         new GapsWithFinding(judged.stream().filter(isReported).toList())
-            .setApartIn(coverage, verdicts.reported()),
+            .setApartIn(coverage, verdicts.reported())
+            .withMainChecks(account),
         settings.docsUrl(),
         KnownFindings.NONE,
         Guarantees.of(
@@ -349,39 +359,22 @@ final class LintRun {
     return selection.contains(pipeline.first().entry().file());
   }
 
-  private Suppressions divide(
-      List<Finding> judged, RuleRunner runner, SourceTree sources, ReadApplication read) {
-    Set<String> filesWithFindings =
-        judged.stream().map(finding -> finding.site().file()).collect(Collectors.toSet());
-    Suppressions suppressions =
-        new Suppressions(new SuppressionReader(sources).read(filesWithFindings), catalogue);
-    suppressions.divide(judged);
-    suppressions.divide(
-        runner.findings(SuppressionWithoutReason.class, SuppressionWithoutReason.in(suppressions)));
-    suppressions.divide(
-        runner.findings(
-            UnknownRuleInSuppression.class, UnknownRuleInSuppression.in(suppressions, catalogue)));
-    if (unusedIsCertain()) {
-      List<Problem> unused =
-          UnusedSuppression.in(
-              suppressions,
-              runner.problems().keySet(),
-              read.lacksLibraries().or(awaitsKotlin(sources, read)),
-              new StaleSuppressions(read.application(), sources));
-      suppressions.divide(runner.findings(UnusedSuppression.class, unused));
+  /** The findings do not depend on the items, and outlast a failure of these. */
+  private MainCheckAccount mainChecks(
+      ReadApplication read, List<DeployedModel> deployed, Coverage coverage, List<Finding> judged) {
+    try {
+      return new MainCheckAccount(
+          true,
+          MainCheckSurvey.of(
+              read,
+              deployed,
+              coverage.gaps(),
+              judged,
+              (rule, file) -> catalogue.reportsIn(rule, file, settings)));
+    } catch (RuntimeException | StackOverflowError fault) {
+      notices.add(Notice.ofFault(NO_FILE, "The main checks were not accounted for", fault));
+      return MainCheckAccount.NONE;
     }
-    return suppressions;
-  }
-
-  /** Returns the files whose findings can be missing because Kotlin code has no current classes. */
-  private static Predicate<String> awaitsKotlin(SourceTree sources, ReadApplication read) {
-    boolean lacksClasses =
-        !read.outdated().isEmpty()
-            || sources.mattering(FileKind.OTHER_JVM_SOURCE).stream()
-                .anyMatch(
-                    file ->
-                        KotlinText.isKotlin(file.path()) && !read.kotlin().contains(file.path()));
-    return file -> lacksClasses && !FileKind.JAVA.isOf(file);
   }
 
   /** What was not read could hold the other half of a problem. */

@@ -2,6 +2,8 @@ package dev.eoslint.analyzer.lint;
 
 import dev.eoslint.analyzer.dialect.effect.catalogue.DeclaredClient;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
+import dev.eoslint.analyzer.lint.account.MainCheck;
+import dev.eoslint.analyzer.lint.account.MainCheckAccount;
 import dev.eoslint.analyzer.model.RuntimeFacts;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Severity;
@@ -39,6 +41,7 @@ import java.util.function.Consumer;
  * @param minimumSeverity findings of a lower severity are neither looked for nor reported
  * @param selective whether the rules were chosen for this run alone, so that pipelines which none
  *     of them needs may stay without a verdict
+ * @param failOnUnchecked whether what a main check could not decide is an error
  */
 public record LintSettings(
     List<String> excludes,
@@ -56,7 +59,8 @@ public record LintSettings(
     LibrarySettings libraries,
     boolean strict,
     Severity minimumSeverity,
-    boolean selective) {
+    boolean selective,
+    boolean failOnUnchecked) {
 
   /** Copies the collections. */
   public LintSettings {
@@ -65,6 +69,44 @@ public record LintSettings(
     clients = List.copyOf(clients);
     overrides = List.copyOf(overrides);
     guarantees = List.copyOf(guarantees);
+  }
+
+  /** Creates settings under which an undecided main check is no finding. */
+  public LintSettings(
+      List<String> excludes,
+      boolean includeTests,
+      FailingLevel failOn,
+      Confidence minimumConfidence,
+      Optional<KafkaVersion> kafkaVersion,
+      Map<String, RuleSetting> rules,
+      List<DeclaredClient> clients,
+      boolean failOnGaps,
+      Optional<DocsUrl> docsUrl,
+      RuntimeFacts runtime,
+      List<PathOverride> overrides,
+      List<GuaranteeSetting> guarantees,
+      LibrarySettings libraries,
+      boolean strict,
+      Severity minimumSeverity,
+      boolean selective) {
+    this(
+        excludes,
+        includeTests,
+        failOn,
+        minimumConfidence,
+        kafkaVersion,
+        rules,
+        clients,
+        failOnGaps,
+        docsUrl,
+        runtime,
+        overrides,
+        guarantees,
+        libraries,
+        strict,
+        minimumSeverity,
+        selective,
+        false);
   }
 
   /** Creates settings that ask for findings of every severity. */
@@ -286,6 +328,11 @@ public record LintSettings(
     return with(copy -> copy.failOnGaps = fail);
   }
 
+  /** Returns these settings with an error for all that a main check could not decide, or not. */
+  public LintSettings withFailOnUnchecked(boolean fail) {
+    return with(copy -> copy.failOnUnchecked = fail);
+  }
+
   /** Returns these settings with reports linking to the rule pages at {@code url}. */
   public LintSettings withDocsUrl(DocsUrl url) {
     return with(copy -> copy.docsUrl = Optional.of(url));
@@ -306,6 +353,12 @@ public record LintSettings(
         named.stream().filter(catalogue.onByDefault()::contains).forEach(turnedOn::add);
       }
     }
+    if (kept.contains(MainCheckAccount.RULE)) {
+      // A check that does not run leaves nothing undecided.
+      catalogue.names().stream().filter(rule -> MainCheck.of(rule).isPresent()).forEach(kept::add);
+    }
+    // Selecting the main checks must not undo failOnUnchecked.
+    kept.add(MainCheckAccount.RULE);
     LintSettings selected = this;
     for (String name : catalogue.names()) {
       if (turnedOn.contains(name)) {
@@ -381,7 +434,8 @@ public record LintSettings(
         copy.libraries,
         copy.strict,
         copy.minimumSeverity,
-        copy.selective);
+        copy.selective,
+        copy.failOnUnchecked);
   }
 
   private final class MutableCopy {
@@ -400,6 +454,7 @@ public record LintSettings(
     LibrarySettings libraries = libraries();
     boolean strict = strict();
     boolean selective = selective();
+    boolean failOnUnchecked = failOnUnchecked();
     Severity minimumSeverity = minimumSeverity();
   }
 }

@@ -34,6 +34,7 @@ public final class Linter {
           SuppressionWithoutReason.class,
           UnknownRuleInSuppression.class,
           UnusedSuppression.class,
+          NotChecked.class,
           UnmetGuarantee.class,
           UnmatchedGuarantee.class);
 

@@ -97,9 +97,11 @@ record Redaction(SecretMask secrets) {
   }
 
   private Coverage of(Coverage coverage) {
-    return coverage.withGaps(
-        coverage.gaps().stream().map(this::of).toList(),
-        coverage.gapsWithFinding().stream().map(this::of).toList());
+    return coverage
+        .withGaps(
+            coverage.gaps().stream().map(this::of).toList(),
+            coverage.gapsWithFinding().stream().map(this::of).toList())
+        .withMainChecks(coverage.mainChecks().mapTexts(this::of, this::of));
   }
 
   private CoverageGap of(CoverageGap gap) {

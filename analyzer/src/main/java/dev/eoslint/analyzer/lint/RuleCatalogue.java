@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.lint;
 
+import dev.eoslint.analyzer.lint.account.MainCheckAccount;
 import dev.eoslint.analyzer.rule.RuleDescription;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -106,7 +107,8 @@ public final class RuleCatalogue {
 
   /** Returns whether a rule is on for a file, given relative to the root. */
   public boolean reportsIn(String rule, String file, LintSettings settings) {
-    return settings.ruleIn(rule, file).map(RuleSetting::on).orElse(onByDefault.contains(rule));
+    return canRun(rule, settings)
+        && settings.ruleIn(rule, file).map(RuleSetting::on).orElse(onByDefault.contains(rule));
   }
 
   /** Returns the rules that run under {@code settings}, in the order of their names. */
@@ -115,9 +117,17 @@ public final class RuleCatalogue {
   }
 
   boolean isActive(String name, LintSettings settings) {
+    if (!canRun(name, settings)) {
+      return false;
+    }
     RuleSetting setting = settings.rules().get(name);
     return (setting == null ? onByDefault.contains(name) : setting.on())
         || settings.overrides().stream()
             .anyMatch(override -> override.rules().getOrDefault(name, RuleSetting.OFF).on());
+  }
+
+  /** A project that turns all rules on has not thereby asked to fail on what was not checked. */
+  private static boolean canRun(String rule, LintSettings settings) {
+    return settings.failOnUnchecked() || !rule.equals(MainCheckAccount.RULE);
   }
 }

@@ -125,6 +125,22 @@ final class RuleRunner {
     return ownRule(ownRule).map(description -> judge(description, rule)).orElse(List.of());
   }
 
+  /** Runs one of the linter's own rules, whose severity no profile or precaution may lower. */
+  List<Finding> judgeUnweighed(Class<?> ownRule, Supplier<List<Problem>> rule) {
+    Optional<RuleDescription> description = ownRule(ownRule);
+    if (description.isEmpty()) {
+      return List.of();
+    }
+    try {
+      List<Problem> found = rule.get();
+      problems.put(description.get().name(), found);
+      return findings(ownRule, found);
+    } catch (RuntimeException | StackOverflowError fault) {
+      report(description.get(), fault);
+      return List.of();
+    }
+  }
+
   /** A rule that fails is left out; the others still have their say. */
   private List<Finding> judge(RuleDescription description, Supplier<List<Problem>> rule) {
     try {

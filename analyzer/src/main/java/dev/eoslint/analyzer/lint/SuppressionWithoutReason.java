@@ -28,11 +28,15 @@ final class SuppressionWithoutReason {
 
   static List<Problem> in(Suppressions suppressions) {
     return suppressions.all().stream()
-        .filter(suppression -> suppression.form() == Suppression.Form.COMMENT)
         .filter(suppression -> !suppression.rules().isEmpty())
-        .filter(suppression -> PLACEHOLDER.matcher(suppression.reason()).matches())
+        .filter(SuppressionWithoutReason::lacksReason)
         .map(SuppressionWithoutReason::problem)
         .toList();
+  }
+
+  static boolean lacksReason(Suppression suppression) {
+    return suppression.form() == Suppression.Form.COMMENT
+        && PLACEHOLDER.matcher(suppression.reason()).matches();
   }
 
   private static Problem problem(Suppression suppression) {

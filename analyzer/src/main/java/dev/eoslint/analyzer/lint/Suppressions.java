@@ -31,11 +31,18 @@ final class Suppressions {
   /** Divides findings into open and suppressed ones and remembers what silenced something. */
   void divide(Collection<Finding> findings) {
     for (Finding finding : findings) {
-      reasonToSilence(finding)
-          .ifPresentOrElse(
-              reason -> suppressed.add(new SuppressedFinding(finding, reason)),
-              () -> open.add(finding));
+      add(finding, reasonToSilence(finding));
     }
+  }
+
+  /** Adds a finding as suppressed if there is a reason, and else as open. */
+  void add(Finding finding, Optional<String> reasonToSilence) {
+    reasonToSilence.ifPresentOrElse(
+        reason -> suppressed.add(new SuppressedFinding(finding, reason)), () -> open.add(finding));
+  }
+
+  void markUsed(RuleName rule) {
+    used.add(rule);
   }
 
   List<Finding> open() {

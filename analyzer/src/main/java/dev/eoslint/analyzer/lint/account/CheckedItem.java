@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.UnaryOperator;
 
 /**
  * What one check says of one client, transaction or call.
@@ -41,5 +42,20 @@ public record CheckedItem(
   /** Copies the findings. */
   public CheckedItem {
     findings = List.copyOf(findings);
+  }
+
+  /** Returns this item as accepted, with a sentence on why after its own reason. */
+  public CheckedItem accepted(String why) {
+    return new CheckedItem(
+        check, site, Outcome.ACCEPTED, reason + " " + why, "", setAside, findings);
+  }
+
+  CheckedItem withFindings(List<Finding> others) {
+    return new CheckedItem(check, site, outcome, reason, step, setAside, others);
+  }
+
+  CheckedItem mapTexts(UnaryOperator<String> change) {
+    return new CheckedItem(
+        check, site, outcome, change.apply(reason), change.apply(step), setAside, findings);
   }
 }

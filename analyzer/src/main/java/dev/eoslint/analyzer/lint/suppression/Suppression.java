@@ -29,6 +29,14 @@ public record Suppression(Site site, List<RuleName> rules, String reason, Form f
     return accepts(finding.rule()) && scope.contains(Scopes.start(finding.site()));
   }
 
+  /**
+   * Returns whether it is a comment at the top of its file, where an XML declaration or a shebang
+   * may come first.
+   */
+  public boolean isAtTop() {
+    return form == Form.COMMENT && site.startLine() <= 2;
+  }
+
   /** Returns this suppression with the rules that each of its names stands for. */
   public Suppression resolved(Function<String, List<String>> rulesNamed) {
     List<RuleName> names =

@@ -49,6 +49,20 @@ public record SuppressionInsertion(int line, String beforeReason, String afterRe
                     .findFirst());
   }
 
+  /** Returns a comment {@linkplain Suppression#isAtTop at the top} of a file that can have one. */
+  public static Optional<SuppressionInsertion> atTop(String rule, SourceText text) {
+    int line = text.line(1).startsWith("<?xml") || text.line(1).startsWith("#!") ? 2 : 1;
+    return FileKind.of(text.path())
+        .filter(any -> line <= text.lineCount())
+        .flatMap(
+            kind ->
+                above(line, rule, kind, text)
+                    .filter(
+                        insertion ->
+                            SuppressionReader.in(kind, insertion.applyTo(text, "reason")).stream()
+                                .anyMatch(Suppression::isAtTop)));
+  }
+
   /** Returns {@code text} with the comment in it. */
   public SourceText applyTo(SourceText text, String reason) {
     return new SourceText(

@@ -1,0 +1,106 @@
+package dev.eoslint.analyzer.lint;
+
+import dev.eoslint.analyzer.lint.account.CheckedItem;
+import dev.eoslint.analyzer.lint.account.CheckedItem.Outcome;
+import dev.eoslint.analyzer.lint.account.MainCheck;
+import dev.eoslint.analyzer.lint.account.MainCheckAccount;
+import dev.eoslint.analyzer.lint.suppression.RuleName;
+import dev.eoslint.analyzer.lint.suppression.Scopes;
+import dev.eoslint.analyzer.lint.suppression.Suppression;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.source.SourceTree;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Applies the suppressions of a run to the items of the main checks. */
+final class ItemSuppressions {
+  private final MainCheckAccount account;
+  private final Suppressions suppressions;
+  private final List<String> rules;
+  private final Map<CheckedItem, String> reasons = new LinkedHashMap<>();
+
+  /** Finds the suppressions of the items that were not checked, and marks them as used. */
+  ItemSuppressions(MainCheckAccount account, Suppressions suppressions, RuleCatalogue catalogue) {
+    this.account = account;
+    this.suppressions = suppressions;
+    this.rules = catalogue.names();
+    Map<String, List<Suppression>> byFile =
+        suppressions.all().stream().collect(Collectors.groupingBy(each -> each.site().file()));
+    for (CheckedItem item : account.items()) {
+      for (Suppression suppression : byFile.getOrDefault(item.site().file(), List.of())) {
+        if (reaches(suppression, item.site())) {
+          apply(suppression, item);
+        }
+      }
+    }
+  }
+
+  /** An item on a whole file stays at its start when a comment is put there. */
+  private static boolean reaches(Suppression suppression, Site site) {
+    return suppression.scope().contains(Scopes.start(site))
+        || (suppression.isAtTop() && site.equals(Site.startOf(site.file())));
+  }
+
+  private void apply(Suppression suppression, CheckedItem item) {
+    for (RuleName name : suppression.rules()) {
+      boolean ofAnyCheck = name.accepts(MainCheckAccount.RULE);
+      if (item.outcome() == Outcome.NOT_CHECKED && (ofAnyCheck || isOf(item.check(), name))) {
+        suppressions.markUsed(name);
+        if (!SuppressionWithoutReason.lacksReason(suppression)) {
+          reasons.putIfAbsent(item, suppression.reason());
+        }
+      } else if (item.outcome() == Outcome.ACCEPTED && ofAnyCheck) {
+        // The rules of its check may be off for this run alone.
+        suppressions.markUsed(name);
+      }
+    }
+  }
+
+  private boolean isOf(MainCheck check, RuleName name) {
+    return rules.stream()
+        .filter(name::accepts)
+        .flatMap(rule -> MainCheck.of(rule).stream())
+        .anyMatch(check::equals);
+  }
+
+  /** Adds a finding for each place that was not checked. It is suppressed if all its items are. */
+  void reportUnchecked(RuleRunner runner, SourceTree sources) {
+    List<CheckedItem> open =
+        account.unchecked().stream().filter(item -> !reasons.containsKey(item)).toList();
+    Map<Site, String> silenced = new HashMap<>();
+    reasons.forEach((item, reason) -> silenced.putIfAbsent(item.site(), reason));
+    open.forEach(item -> silenced.remove(item.site()));
+    List<CheckedItem> items =
+        Stream.concat(
+                open.stream(),
+                reasons.keySet().stream().filter(item -> silenced.containsKey(item.site())))
+            .toList();
+    for (Finding finding :
+        runner.judgeUnweighed(NotChecked.class, () -> NotChecked.in(items, sources))) {
+      suppressions.add(finding, Optional.ofNullable(silenced.get(finding.site())));
+    }
+  }
+
+  /** Returns the selected items, with those accepted that are suppressed or whose findings are. */
+  MainCheckAccount accountOf(Predicate<Finding> selected, Predicate<Site> sites) {
+    Map<Finding, String> closed = new HashMap<>();
+    suppressions.suppressed().forEach(each -> closed.put(each.finding(), sentence(each.reason())));
+    return account
+        .map(item -> reasons.containsKey(item) ? item.accepted(sentence(reasons.get(item))) : item)
+        .restrictedTo(selected, sites)
+        .closing(closed);
+  }
+
+  private static String sentence(String reason) {
+    return reason.isEmpty()
+        ? "It is suppressed."
+        : "It is suppressed: " + reason + (reason.endsWith(".") ? "" : ".");
+  }
+}

@@ -1,0 +1,4 @@
+spring:
+  kafka:
+    producer:
+      transaction-id-prefix: invoices-${TX} # expect: not-checked (error)

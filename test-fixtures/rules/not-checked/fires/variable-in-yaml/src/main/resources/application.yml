@@ -1,0 +1,4 @@
+spring:
+  kafka:
+    producer:
+      transaction-id-prefix: ${TX} # expect: not-checked (error)

@@ -1,0 +1,6 @@
+spring:
+  kafka:
+    producer:
+      transaction-id-prefix: ${invoices.prefix} # expect: not-checked (error)
+invoices:
+  prefix: ${TX}
