@@ -184,7 +184,12 @@ public final class ConsoleReport implements Report {
         return;
       }
       printNotices();
-      printGaps(result.coverage().gaps());
+      NamedItems items = new NamedItems(result);
+      for (String line : items.lines(this::describe)) {
+        rest.write(line + "\n");
+      }
+      printGaps(result.coverage().gaps(), items);
+      rest.write(MainCheckCounts.of(result).map(line -> line + "\n").orElse(""));
       rest.write(SummaryLine.ofFixes(result, commands).map(line -> line + "\n").orElse(""));
       rest.write(SummaryLine.of(result, elapsed, commands) + "\n");
       rest.flush();
@@ -216,7 +221,7 @@ public final class ConsoleReport implements Report {
       }
     }
 
-    private void printGaps(List<CoverageGap> gaps) throws IOException {
+    private void printGaps(List<CoverageGap> gaps, NamedItems items) throws IOException {
       if (gaps.isEmpty()) {
         return;
       }
@@ -227,12 +232,18 @@ public final class ConsoleReport implements Report {
       for (CoverageGap gap : shown) {
         rest.write(line(gap));
       }
+      long asItems = gaps.stream().filter(listed.negate()).filter(items::standFor).count();
       rest.write(
           "Not checked: "
               + SummaryLine.ofGaps(gaps)
-              + (shown.size() == gaps.size()
+              + (shown.size() + asItems == gaps.size()
                   ? ".\n"
                   : ". Those above matter most. To list all, run with --show-gaps.\n"));
+    }
+
+    private String describe(NamedItems.Group group) {
+      return "%s: %s: %s [%s]"
+          .formatted(position(group.site()), group.label(), group.text(), group.checks());
     }
 
     private String line(CoverageGap gap) {

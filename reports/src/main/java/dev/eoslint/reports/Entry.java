@@ -136,6 +136,11 @@ record Entry(
     return new Entry(first.site(), first.name(), first.message(), details);
   }
 
+  static Entry ofItems(NamedItems.Group group) {
+    return new Entry(
+        group.site(), "%s (%s)".formatted(group.label(), group.checks()), group.text(), List.of());
+  }
+
   static Entry ofGap(CoverageGap gap) {
     return new Entry(
         gap.site(),

@@ -1,6 +1,7 @@
 package dev.eoslint.reports;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.eoslint.analyzer.lint.account.CheckedItem;
 import dev.eoslint.analyzer.model.Counterexample;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Site;
@@ -66,6 +67,25 @@ final class JsonFields {
     location(json, gap.site());
     json.writeBooleanField("advisory", gap.kind().isAdvisory());
     strings(json, "pipelines", gap.pipelines());
+  }
+
+  static void mainChecks(JsonGenerator json, List<CheckedItem> items) throws IOException {
+    objects(
+        json,
+        "mainChecks",
+        items,
+        item -> {
+          json.writeStringField("check", item.check().word());
+          json.writeStringField("outcome", item.outcome().word());
+          location(json, item.site());
+          json.writeStringField("reason", item.reason());
+          if (!item.step().isEmpty()) {
+            json.writeStringField("step", item.step());
+          }
+          if (item.setAside()) {
+            json.writeBooleanField("setAside", true);
+          }
+        });
   }
 
   /** Writes the steps, and no field if there are none. */

@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.lint.KnownFindings;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSummary;
 import dev.eoslint.analyzer.lint.SuppressedFinding;
+import dev.eoslint.analyzer.lint.account.MainCheckAccount;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.RelatedSite;
 import dev.eoslint.analyzer.rule.Severity;
@@ -85,6 +86,11 @@ public final class JsonReport implements Report {
       json.writeEndArray();
       writeDiagnostics();
       writeCoverage(result.coverage());
+      MainCheckAccount account = result.coverage().mainChecks();
+      // An empty list would say that there are no transactions.
+      if (account.surveyed()) {
+        JsonFields.mainChecks(json, account.items());
+      }
       json.writeEndObject();
     }
 

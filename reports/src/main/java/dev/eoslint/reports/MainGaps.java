@@ -60,9 +60,14 @@ final class MainGaps {
     findings = result.unfolded().stream().map(Finding::site).collect(Collectors.toSet());
   }
 
-  /** Returns up to three gaps, the weightiest first. Among equals, each cause gets its turn. */
+  /**
+   * Returns up to three gaps that no item of a main check stands for, the weightiest first. Among
+   * equals, each cause gets its turn.
+   */
   static List<CoverageGap> of(LintResult result) {
-    List<CoverageGap> gaps = result.coverage().gaps();
+    NamedItems items = new NamedItems(result);
+    List<CoverageGap> gaps =
+        result.coverage().gaps().stream().filter(gap -> !items.standFor(gap)).toList();
     return gaps.isEmpty() ? gaps : new MainGaps(result).among(gaps);
   }
 

@@ -27,6 +27,7 @@ final class MarkdownReport implements Report {
         "## "
             + Tool.NAME
             + "\n\n"
+            + MainCheckCounts.of(result).map(line -> MarkdownText.prose(line) + "\n\n").orElse("")
             + MarkdownText.prose(summary)
             + "\n"
             + section("Weakened guarantees", weakened, paths, limit)
@@ -38,10 +39,15 @@ final class MarkdownReport implements Report {
     out.flush();
   }
 
-  /** The heading counts gaps, and the list has one item for each cause. */
+  /** The heading counts named items and gaps, and the list has one entry for each cause of gaps. */
   private static String notChecked(LintResult result, SitePaths paths, int limit) {
-    List<CoverageGap> gaps = Entry.gaps(result);
+    NamedItems items = new NamedItems(result);
+    List<CoverageGap> gaps =
+        Entry.gaps(result).stream()
+            .filter(gap -> !gap.kind().isAdvisory() || !items.standFor(gap))
+            .toList();
     List<Entry> entries = new ArrayList<>(Entry.failures(result));
+    items.groups().forEach(group -> entries.add(Entry.ofItems(group)));
     int count = entries.size() + gaps.size();
     entries.addAll(Entry.causes(gaps, paths));
     return section("Not checked", count, entries, paths, limit);

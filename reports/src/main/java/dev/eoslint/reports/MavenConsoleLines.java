@@ -3,6 +3,7 @@ package dev.eoslint.reports;
 import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.model.CoverageGap;
+import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.RelatedSite;
@@ -121,10 +122,32 @@ public final class MavenConsoleLines {
                 .filter(gap -> gap.kind().isAdvisory())
                 .map(this::of)
                 .toList());
-    if (lines.size() + result.coverage().failingGaps().size() < result.coverage().gaps().size()) {
+    NamedItems items = new NamedItems(result);
+    long advisory =
+        result.coverage().gaps().stream()
+            .filter(gap -> gap.kind().isAdvisory() && !items.standFor(gap))
+            .count();
+    if (lines.size() < advisory) {
       lines.add("The gaps above matter most. The SARIF report and the debug log (-X) list all.");
     }
     return lines;
+  }
+
+  /** Returns the items of the main checks that were not checked or are set aside. */
+  @Internal
+  public List<String> mainCheckItems() {
+    return new NamedItems(result)
+        .lines(
+            group ->
+                "%s %s (%s): %s"
+                    .formatted(
+                        position(group.site()), group.label(), group.checks(), group.text()));
+  }
+
+  /** Returns the line that counts the outcomes of each main check; empty without Kafka. */
+  @Internal
+  public Optional<String> mainCheckCounts() {
+    return MainCheckCounts.of(result);
   }
 
   /** Returns the first few stale baseline entries, and a line that counts the others. */

@@ -141,7 +141,8 @@ final class SummaryLine {
   }
 
   private static String outcome(LintResult result) {
-    boolean allChecked = result.coverage().gaps().isEmpty();
+    boolean allChecked =
+        result.coverage().gaps().isEmpty() && result.coverage().mainChecks().unchecked().isEmpty();
     if (allChecked && !result.summary().usesKafka() && result.findings().isEmpty()) {
       return "Nothing here uses Kafka, so there was nothing to check.";
     }

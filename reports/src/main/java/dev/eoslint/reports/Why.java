@@ -3,6 +3,7 @@ package dev.eoslint.reports;
 import dev.eoslint.analyzer.lint.Inspection;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.SuppressedFinding;
+import dev.eoslint.analyzer.lint.account.CheckedItem;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.DeadBranch;
 import dev.eoslint.analyzer.model.DeployedSetting;
@@ -25,7 +26,8 @@ record Why(
     List<Finding> findings,
     List<SuppressedFinding> suppressed,
     List<CoverageGap> gaps,
-    List<PipelineVerdict> searchedFrom) {
+    List<PipelineVerdict> searchedFrom,
+    List<CheckedItem> mainChecks) {
 
   static Why of(LintResult result, Predicate<Site> asked) {
     List<Inspection> all = result.guarantees().inspections();
@@ -55,7 +57,13 @@ record Why(
         result.findings().stream().filter(it -> placesOf(it).anyMatch(asked)).toList(),
         result.suppressed().stream().filter(it -> placesOf(it.finding()).anyMatch(asked)).toList(),
         result.coverage().gaps().stream().filter(gap -> asked.test(gap.site())).toList(),
-        reaching.isEmpty() ? all.stream().map(Inspection::pipeline).toList() : List.of());
+        reaching.isEmpty() ? all.stream().map(Inspection::pipeline).toList() : List.of(),
+        result.coverage().mainChecks().items().stream()
+            .filter(
+                item ->
+                    asked.test(item.site())
+                        || item.findings().stream().map(Finding::site).anyMatch(asked))
+            .toList());
   }
 
   /** Returns whether one of the findings, open or suppressed, names {@code site}. */

@@ -79,6 +79,7 @@ public record WhyReport(String file, OptionalInt line, boolean json, String tool
           out.writeStringField("reason", each.reason());
         });
     JsonFields.gaps(out, "gaps", why.gaps());
+    JsonFields.mainChecks(out, why.mainChecks());
     out.writeEndObject();
   }
 

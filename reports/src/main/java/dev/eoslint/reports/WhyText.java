@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.toList;
 
 import dev.eoslint.analyzer.lint.Inspection;
 import dev.eoslint.analyzer.lint.SuppressedFinding;
+import dev.eoslint.analyzer.lint.account.CheckedItem;
 import dev.eoslint.analyzer.model.Certainty;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.DeadBranch;
@@ -39,6 +40,7 @@ record WhyText(Why why, String file, boolean oneLine) {
 
   List<String> lines() {
     List<String> lines = new ArrayList<>(findings());
+    lines.addAll(mainChecks());
     // A shared service often has the same explanation in each pipeline that calls it.
     grouped(why.pipelines().stream(), this::explanation)
         .forEach(
@@ -72,6 +74,24 @@ record WhyText(Why why, String file, boolean oneLine) {
       lines.addAll(labeled("reason", each.reason()));
     }
     return lines.isEmpty() ? List.of("This %s has no finding.".formatted(asked())) : lines;
+  }
+
+  private List<String> mainChecks() {
+    if (why.mainChecks().isEmpty()) {
+      return List.of();
+    }
+    List<String> lines = new ArrayList<>(List.of("", "Main checks:"));
+    for (CheckedItem item : why.mainChecks()) {
+      lines.add(
+          "  %s: %s %s: %s"
+              .formatted(
+                  place(item.site()),
+                  item.check().word(),
+                  MainCheckCounts.words(item.outcome()),
+                  item.reason()));
+      labeled("fix", item.step()).forEach(line -> lines.add("  " + line));
+    }
+    return lines;
   }
 
   private static String heading(PipelineVerdict pipeline) {

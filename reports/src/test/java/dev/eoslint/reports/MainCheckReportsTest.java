@@ -1,0 +1,182 @@
+package dev.eoslint.reports;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.eoslint.analyzer.lint.KnownFindings;
+import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.lint.account.CheckedItem;
+import dev.eoslint.analyzer.lint.account.CheckedItem.Outcome;
+import dev.eoslint.analyzer.lint.account.MainCheck;
+import dev.eoslint.analyzer.lint.account.MainCheckAccount;
+import dev.eoslint.analyzer.model.CoverageGap;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.rule.Finding;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class MainCheckReportsTest {
+  private static final String COUNTS =
+      "Main checks: auto-commit 1 not checked; isolation-level 1 not checked; transactional-id 1 passed; effects 1 not applicable.";
+  private static final List<CheckedItem> ITEMS =
+      List.of(
+          new CheckedItem(
+              MainCheck.EFFECTS,
+              line(1),
+              Outcome.NOT_APPLICABLE,
+              "The bean is off.",
+              "",
+              true,
+              List.of()),
+          new CheckedItem(
+              MainCheck.TRANSACTIONAL_ID,
+              line(2),
+              Outcome.PASSED,
+              "A host name is appended.",
+              "",
+              false,
+              List.of()),
+          unchecked(MainCheck.AUTO_COMMIT, 3),
+          unchecked(MainCheck.ISOLATION_LEVEL, 3));
+
+  @TempDir private Path root;
+
+  @Test
+  void consoleNamesItemsBeforeOtherGaps() throws IOException {
+    assertThat(console(result(ITEMS, 3, 4)).lines().toList())
+        .startsWith(
+            "A.java:3:1: not checked: Unknown. Fix: Name the file. [auto-commit, isolation-level]",
+            "A.java:1:1: set aside: The bean is off. [effects]",
+            "A.java:4:1: gap: Unseen. Fix: Describe it. [unseen-code]",
+            "Not checked: 2 coverage gaps (unseen code: 2).",
+            COUNTS);
+  }
+
+  @Test
+  void longListIsCutAndNoAllClear() throws IOException {
+    List<CheckedItem> many =
+        IntStream.rangeClosed(1, 52).mapToObj(line -> unchecked(MainCheck.EFFECTS, line)).toList();
+    assertThat(console(result(many)))
+        .contains(
+            "A.java:50:1",
+            "Not shown: 2 more",
+            "effects 52 not checked",
+            "No findings in what could be checked.")
+        .doesNotContain("A.java:51:1");
+  }
+
+  @Test
+  void onlyAFinishedSurveySaysThatThereAreNoTransactions() throws IOException {
+    assertThat(console(result(List.of()))).contains("no Kafka transactions");
+    assertThat(console(new ResultBuilder(root).build())).doesNotContain("Main checks");
+  }
+
+  @Test
+  void mavenAndMarkdownSayTheSame() throws IOException {
+    LintResult result = result(ITEMS, 3);
+    MavenConsoleLines maven = new MavenConsoleLines(result);
+    assertThat(maven.mainCheckCounts()).contains(COUNTS);
+    assertThat(maven.mainCheckItems())
+        .hasSize(2)
+        .first()
+        .asString()
+        .endsWith(
+            "A.java:[3,1] not checked (auto-commit, isolation-level): Unknown. Fix: Name the file.");
+    assertThat(maven.advisoryGaps()).isEmpty();
+    assertThat(text(new MarkdownReport(), result))
+        .containsSubsequence(COUNTS, "Name the file.", "The bean is off.")
+        .doesNotContain("Unseen");
+  }
+
+  @Test
+  void jsonHasTheRows() throws IOException {
+    assertThat(text(new JsonReport("1"), result(ITEMS)))
+        .containsSubsequence(
+            "\"mainChecks\"",
+            "\"check\": \"effects\"",
+            "\"outcome\": \"not-applicable\"",
+            "\"path\": \"A.java\"",
+            "\"setAside\": true",
+            "\"step\": \"Name the file.\"")
+        .containsOnlyOnce("setAside")
+        .doesNotContain("\"step\": \"\"");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void whyGivesTheRowsOfItsLine(boolean json) throws IOException {
+    assertThat(text(new WhyReport("A.java", OptionalInt.of(2), json, "1"), result(ITEMS)))
+        .contains("transactional-id", "passed", "A host name is appended.")
+        .doesNotContain("The bean is off.");
+  }
+
+  @Test
+  void failedItemGoesWithItsFindings() throws IOException {
+    Finding first = ResultBuilder.finding("external-effect-in-transaction", line(7));
+    Finding second = ResultBuilder.finding("external-effect-in-transaction", line(8));
+    LintResult result =
+        result(
+            List.of(
+                new CheckedItem(
+                    MainCheck.EFFECTS,
+                    line(1),
+                    Outcome.FAILED,
+                    "No key.",
+                    "",
+                    false,
+                    List.of(first, second))));
+
+    assertThat(console(result.restrictedTo(line(7)::equals))).contains("effects 1 failed");
+    assertThat(console(result.restrictedTo(line(1)::equals))).doesNotContain("failed");
+    assertThat(
+            console(
+                result.withKnown(
+                    new KnownFindings(List.of(first), List.of(), List.of()), List.of())))
+        .contains("effects 1 failed");
+    assertThat(
+            console(
+                result.withKnown(
+                    new KnownFindings(List.of(first), List.of(second), List.of()), List.of())))
+        .contains("effects 1 accepted");
+  }
+
+  private static Site line(int line) {
+    return new Site("A.java", line, 1, line, 5);
+  }
+
+  private static CheckedItem unchecked(MainCheck check, int line) {
+    return new CheckedItem(
+        check, line(line), Outcome.NOT_CHECKED, "Unknown.", "Name the file.", false, List.of());
+  }
+
+  private LintResult result(List<CheckedItem> items, int... linesOfGaps) {
+    ResultBuilder builder = new ResultBuilder(root);
+    for (int line : linesOfGaps) {
+      builder.gap(
+          new CoverageGap(line(line), CoverageGap.Kind.UNSEEN_CODE, "Unseen.", "Describe it."));
+    }
+    return builder.build().withMainChecks(new MainCheckAccount(true, items));
+  }
+
+  private String console(LintResult result) throws IOException {
+    ByteArrayOutputStream rest = new ByteArrayOutputStream();
+    assertThat(text(new ConsoleReport(ConsoleStyle.PLAIN, root, rest, Optional.empty()), result))
+        .isEmpty();
+    return rest.toString(StandardCharsets.UTF_8);
+  }
+
+  private static String text(Report report, LintResult result) throws IOException {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    report.write(result, out);
+    return out.toString(StandardCharsets.UTF_8);
+  }
+}
