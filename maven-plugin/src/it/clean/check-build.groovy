@@ -5,9 +5,10 @@ def log = new File(basedir, 'build.log').readLines().findAll { !it.contains('eos
 def goal = log.findIndexOf { it.contains(':check (default) @ prices') }
 assert goal >= 0
 
-// One line, and then the end of the build.
-assert log[goal + 1] ==~ /\[INFO] Analyzed \d+ files \(1 in depth\) in .+ s\. Checked 1 producer.*\. No findings\./
-assert log[goal + 2].startsWith('[INFO] -----')
+// Two lines, and then the end of the build.
+assert log[goal + 1] ==~ /\[INFO] Main checks: .*transactional-id 1 passed.*\./
+assert log[goal + 2] ==~ /\[INFO] Analyzed \d+ files \(1 in depth\) in .+ s\. Checked 1 producer.*\. No findings\./
+assert log[goal + 3].startsWith('[INFO] -----')
 
 def sarif = new JsonSlurper().parse(new File(basedir, 'target/eoslint/eoslint.sarif'))
 assert sarif.runs[0].results == []

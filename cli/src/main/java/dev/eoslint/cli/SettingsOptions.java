@@ -41,6 +41,10 @@ final class SettingsOptions {
           "fail-on-gaps",
           "Exit with code 1 if a whole file or Kafka client could not be checked, as with an unsupported language, framework or version.");
 
+  private static final Option FAIL_ON_UNCHECKED =
+      Usage.flag(
+          "fail-on-unchecked",
+          "Report an error wherever one of the four main checks could not decide.");
   private static final Option MIN_CONFIDENCE =
       Usage.option(
           "min-confidence",
@@ -90,6 +94,7 @@ final class SettingsOptions {
           EXCLUDE,
           FAIL_ON,
           FAIL_ON_GAPS,
+          FAIL_ON_UNCHECKED,
           IGNORE,
           INCLUDE_TESTS,
           KAFKA_VERSION,
@@ -105,7 +110,8 @@ final class SettingsOptions {
   static final Usage.Section ANALYSIS_SECTION = sectionWithout(FAIL_ON, FAIL_ON_GAPS);
 
   /** Those of a command that shows verdicts, which need the whole analysis. */
-  static final Usage.Section VERDICT_SECTION = sectionWithout(FAIL_ON, FAIL_ON_GAPS, MIN_SEVERITY);
+  static final Usage.Section VERDICT_SECTION =
+      sectionWithout(FAIL_ON, FAIL_ON_GAPS, FAIL_ON_UNCHECKED, MIN_SEVERITY);
 
   private final Arguments arguments;
 
@@ -153,6 +159,9 @@ final class SettingsOptions {
     }
     if (arguments.has(FAIL_ON_GAPS)) {
       all = all.withFailOnGaps(true);
+    }
+    if (arguments.has(FAIL_ON_UNCHECKED)) {
+      all = all.withFailOnUnchecked(true);
     }
     Optional<String> failOn = arguments.value(FAIL_ON);
     if (failOn.isPresent()) {

@@ -54,6 +54,15 @@ final class GradleRunTest {
   }
 
   @Test
+  void uncheckedIdFailsOnRequest() throws IOException {
+    project.replace(ScratchProject.RELAY, "\"orders-tx\"", "System.getenv(\"TX\")");
+    assertThat(run("check")).isEmpty();
+    assertThat(printed()).contains("transactional-id 1 not checked");
+    assertThat(run("up-to-date", "failOnUnchecked=true")).isPresent();
+    assertThat(run("check", "failOnUnchecked=true").orElseThrow()).contains("not-checked");
+  }
+
+  @Test
   void laterCheckOfABuildFailsOnAFindingWithoutPrintingItAgain() throws IOException {
     String header = "warning [" + ScratchProject.HARDCODED + "]";
     assertThat(run("check", "formats=github")).isPresent();

@@ -62,6 +62,9 @@ public interface EoslintExtension {
   /** Whether a coverage gap that is not advisory fails the build. */
   Property<Boolean> getFailOnGaps();
 
+  /** Whether what one of the four main checks could not decide is an error. */
+  Property<Boolean> getFailOnUnchecked();
+
   /** Whether a file that could not be analyzed fails the build. */
   Property<Boolean> getFailOnIncomplete();
 

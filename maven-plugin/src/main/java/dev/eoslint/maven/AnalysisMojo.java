@@ -37,6 +37,15 @@ public abstract class AnalysisMojo extends AbstractMojo {
   private @Nullable Boolean strict;
 
   /**
+   * Whether what one of the four main checks could not decide is an error; what the settings file
+   * says, else <code>false</code>.
+   *
+   * @since 0.1.0
+   */
+  @Parameter(property = "eoslint.failOnUnchecked")
+  private @Nullable Boolean failOnUnchecked;
+
+  /**
    * Whether test sources are analyzed; what the settings file says, else <code>false</code>.
    *
    * @since 0.1.0
@@ -118,7 +127,8 @@ public abstract class AnalysisMojo extends AbstractMojo {
         new RuleSelection(select, ignore),
         comparison,
         Optional.empty(),
-        configuration);
+        configuration,
+        Optional.ofNullable(failOnUnchecked));
   }
 
   private Optional<KafkaVersion> version() throws MojoExecutionException {

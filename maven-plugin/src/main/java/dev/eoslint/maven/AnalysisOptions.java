@@ -24,6 +24,7 @@ import java.util.Optional;
  * @param comparison what makes a finding known
  * @param minimumSeverity findings of less severity are not looked for
  * @param configuration the production settings as the user writes them
+ * @param failOnUnchecked whether what a main check could not decide is an error
  */
 record AnalysisOptions(
     Optional<String> config,
@@ -36,12 +37,41 @@ record AnalysisOptions(
     RuleSelection rules,
     Comparison comparison,
     Optional<Severity> minimumSeverity,
-    List<String> configuration) {
+    List<String> configuration,
+    Optional<Boolean> failOnUnchecked) {
 
   /** Copies the lists. */
   AnalysisOptions {
     excludes = List.copyOf(excludes);
     configuration = List.copyOf(configuration);
+  }
+
+  /** Creates options that leave {@code failOnUnchecked} to the settings file. */
+  AnalysisOptions(
+      Optional<String> config,
+      List<String> excludes,
+      Optional<Boolean> includeTests,
+      Optional<Confidence> minimumConfidence,
+      Optional<KafkaVersion> kafkaVersion,
+      Optional<Boolean> readLibraries,
+      Optional<Boolean> strict,
+      RuleSelection rules,
+      Comparison comparison,
+      Optional<Severity> minimumSeverity,
+      List<String> configuration) {
+    this(
+        config,
+        excludes,
+        includeTests,
+        minimumConfidence,
+        kafkaVersion,
+        readLibraries,
+        strict,
+        rules,
+        comparison,
+        minimumSeverity,
+        configuration,
+        Optional.empty());
   }
 
   /** Creates the options of a goal that has no minimum of severity and no production settings. */
@@ -81,7 +111,8 @@ record AnalysisOptions(
         rules,
         comparison,
         severity,
-        configuration);
+        configuration,
+        failOnUnchecked);
   }
 
   /** Returns {@code settings} with these options put over them. */
@@ -102,6 +133,7 @@ record AnalysisOptions(
     if (strict.isPresent()) {
       all = all.withStrict(strict.get());
     }
+    all = failOnUnchecked.map(all::withFailOnUnchecked).orElse(all);
     return kafkaVersion.isPresent() ? all.withKafkaVersion(kafkaVersion.get()) : all;
   }
 
@@ -110,7 +142,7 @@ record AnalysisOptions(
   public String toString() {
     return ("config %s, excludes %s, includeTests %s, minimumConfidence %s, kafkaVersion %s,"
             + " readLibraries %s, strict %s, select %s, ignore %s, noBaseline %s, changedSince %s,"
-            + " minimumSeverity %s, configuration %s")
+            + " minimumSeverity %s, configuration %s, failOnUnchecked %s")
         .formatted(
             config.orElse("unset"),
             excludes,
@@ -124,6 +156,7 @@ record AnalysisOptions(
             !comparison.baseline(),
             comparison.changedSince().orElse("unset"),
             minimumSeverity.map(Severity::word).orElse("unset"),
-            configuration);
+            configuration,
+            failOnUnchecked.map(Object::toString).orElse("unset"));
   }
 }

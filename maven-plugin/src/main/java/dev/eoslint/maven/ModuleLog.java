@@ -141,7 +141,9 @@ final class ModuleLog {
     if (!stale.isEmpty()) {
       advise("To remove stale baseline entries: mvn eoslint:baseline -Deoslint.baseline.prune");
     }
+    lines.mainCheckItems().forEach(this::advise);
     lines.advisoryGaps().forEach(this::advise);
+    lines.mainCheckCounts().ifPresent(this::advise);
     lines.fixable().ifPresent(this::advise);
     advise(lines.summary(Optional.of(elapsed), failOn));
     if (!build.findings().isEmpty()) {

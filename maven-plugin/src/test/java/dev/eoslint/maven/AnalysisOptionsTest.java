@@ -65,4 +65,27 @@ final class AnalysisOptionsTest {
     assertThat(settings.minimumConfidence()).isEqualTo(Confidence.HIGH);
     assertThat(settings.kafkaVersion()).contains(KafkaVersion.of(4, 0));
   }
+
+  @Test
+  void failOnUncheckedWinsOverTheSettingsFile() {
+    for (boolean on : List.of(true, false)) {
+      AnalysisOptions options =
+          new AnalysisOptions(
+                  Optional.empty(),
+                  List.of(),
+                  Optional.empty(),
+                  Optional.empty(),
+                  Optional.empty(),
+                  Optional.empty(),
+                  Optional.empty(),
+                  RuleSelection.NONE,
+                  Comparison.BASELINE,
+                  Optional.empty(),
+                  List.of(),
+                  Optional.of(on))
+              .withMinimumSeverity(Optional.empty());
+      assertThat(options.over(LintSettings.defaults().withFailOnUnchecked(!on)).failOnUnchecked())
+          .isEqualTo(on);
+    }
+  }
 }
