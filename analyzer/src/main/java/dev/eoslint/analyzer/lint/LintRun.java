@@ -26,6 +26,7 @@ import dev.eoslint.analyzer.project.Project;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleDescription;
+import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.analyzer.source.DeepStack;
 import dev.eoslint.analyzer.source.Deferred;
 import dev.eoslint.analyzer.source.FileKind;
@@ -370,7 +371,12 @@ final class LintRun {
               deployed,
               coverage.gaps(),
               judged,
-              (rule, file) -> catalogue.reportsIn(rule, file, settings)));
+              (rule, file) ->
+                  catalogue.reportsIn(rule, file, settings)
+                      && !settings
+                          .ruleIn(rule, file)
+                          .flatMap(RuleSetting::severity)
+                          .equals(Optional.of(Severity.INFO))));
     } catch (RuntimeException | StackOverflowError fault) {
       notices.add(Notice.ofFault(NO_FILE, "The main checks were not accounted for", fault));
       return MainCheckAccount.NONE;

@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.engine.interpreter.Interpreter;
 import dev.eoslint.analyzer.engine.query.UncalledMethods;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.spi.StatementScope;
+import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.PipelineFact;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -43,6 +45,8 @@ public final class EvidentDialect implements Dialect {
     private final FactCollector facts;
     private final TopicSources topics;
     private final List<SpanRun> runs = new ArrayList<>();
+    private final List<UnrunFunction> functions = new ArrayList<>();
+    private final Map<Site, StatementScope> scopes = new HashMap<>();
     private final Set<Site> leftOpen = new HashSet<>();
     private Predicate<MethodSymbol> isOwn = method -> false;
     private Predicate<MethodSymbol> mayRun = method -> true;
@@ -63,20 +67,26 @@ public final class EvidentDialect implements Dialect {
       Spans spans = new Spans(module.project());
       spans.leftOpen().forEach(span -> leftOpen.add(span.opener()));
       spans.all().forEach(span -> runs.add(new SpanRun(span, facts, this::isBegunElsewhere)));
-      Map<Site, StatementScope> scopes = new HashMap<>();
-      runs.stream()
-          .collect(Collectors.groupingBy(run -> run.span().opener()))
-          .forEach(
-              (opener, started) ->
-                  scopes.put(
-                      opener,
-                      (state, frame) -> {
-                        started.forEach(run -> run.starts(state));
-                        return Optional.empty();
-                      }));
+      runs.forEach(run -> onStart(run.span().opener(), run::starts));
       runs.forEach(
-          run -> run.span().statements().forEach(each -> scopes.put(each.site(), run::around)));
+          run ->
+              run.span()
+                  .statements()
+                  .forEach(each -> scopes.merge(each.site(), run::around, StatementScope::or)));
+      spans.all().forEach(span -> UnrunFunction.around(span).ifPresent(functions::add));
+      functions.forEach(
+          function -> function.watch((site, action) -> onStart(site, state -> action.run())));
       return scopes;
+    }
+
+    private void onStart(Site statement, Consumer<State> action) {
+      scopes.merge(
+          statement,
+          (state, frame) -> {
+            action.accept(state);
+            return Optional.empty();
+          },
+          StatementScope::or);
     }
 
     private boolean isBegunElsewhere(Span span) {
@@ -126,6 +136,7 @@ public final class EvidentDialect implements Dialect {
                           .filter(own)
                           .isPresent());
       mayRun = interpreter::mayRun;
+      functions.forEach(function -> function.runIfMissed(interpreter, facts));
     }
 
     @Override

@@ -14,7 +14,6 @@ import dev.eoslint.analyzer.engine.interpreter.FunctionRoots;
 import dev.eoslint.analyzer.engine.interpreter.Interpreter;
 import dev.eoslint.analyzer.engine.spi.Engine;
 import dev.eoslint.analyzer.engine.spi.FrameworkModel;
-import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.facts.Delivery;
 import dev.eoslint.analyzer.facts.FactCollector;
@@ -35,13 +34,10 @@ import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.symbols.JavaProject;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
-import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -187,7 +183,12 @@ public final class HandlerDialect implements Dialect {
                 scopes,
                 (state, engine) ->
                     engine.run(
-                        closure(handler, state, engine),
+                        FunctionRoots.closure(
+                            handler.function().orElseThrow(),
+                            method,
+                            handler.locals(),
+                            state,
+                            engine),
                         arguments(handler, state),
                         state,
                         frame,
@@ -298,29 +299,6 @@ public final class HandlerDialect implements Dialect {
         Optional.of(RECORD)
             .filter(any -> parameters.stream().anyMatch(it -> HandlerTypes.isBatch(it.type()))),
         Wording.NEUTRAL);
-  }
-
-  /** The method around the function is not run, so its variables are known by their types only. */
-  private static AbstractValue closure(Handler handler, State state, Engine engine) {
-    MethodSymbol method = handler.method();
-    TypeSymbol owner = method.owner();
-    AbstractValue self =
-        method.declaration().isStatic() ? new AbstractValue.Null() : engine.singleton(owner, state);
-    Frame startup = Frame.startup(owner, self);
-    Map<String, AbstractValue> captured = new HashMap<>();
-    List<AbstractValue> given = engine.parameters(method, state, startup);
-    for (int index = 0; index < given.size(); index++) {
-      captured.put(method.declaration().parameters().get(index).name(), given.get(index));
-    }
-    for (Variable local : handler.locals()) {
-      captured.put(
-          local.name(),
-          local.type().isInferred()
-              ? AbstractValue.opaque()
-              : engine.materialise(AbstractValue.opaque(), owner.resolve(local.type()), state));
-    }
-    return state.reference(
-        new HeapObject.Closure(handler.function().orElseThrow(), captured, self, owner));
   }
 
   private static List<AbstractValue> arguments(Handler handler, State state) {

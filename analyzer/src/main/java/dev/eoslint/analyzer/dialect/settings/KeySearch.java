@@ -5,11 +5,13 @@ import dev.eoslint.analyzer.environment.Configurations;
 import dev.eoslint.analyzer.environment.VariableSearch;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.facts.PipelineFact;
 import dev.eoslint.analyzer.kafka.ClientRole;
 import dev.eoslint.analyzer.model.AssumedSettings;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.UnseenInput;
 import dev.eoslint.analyzer.model.Value;
 import java.util.List;
 import java.util.Optional;
@@ -75,6 +77,7 @@ final class KeySearch {
     if (stray.isEmpty()
         && !own.mentions(key)
         && (MergedSettings.areOwnWithOverrides(own)
+            || isTransactionalAndMadeHere(consumer)
             || definitions.of(UnusedSettings.GROUP_ID).stream().anyMatch(this::isStray))) {
       see(
           consumer,
@@ -82,6 +85,20 @@ final class KeySearch {
           new ClientFact(consumer.creation(), consumer.framework(), List.of(withDefaults(own))));
     }
     stray.forEach(setting -> see(consumer, key, alone(ClientRole.CONSUMER, setting)));
+  }
+
+  /**
+   * No unread file or call is the source of its settings, so they were lost within the application.
+   */
+  private boolean isTransactionalAndMadeHere(ClientFact consumer) {
+    ClientConfig own = consumer.configs().get(0);
+    return own.unseen().stream().allMatch(UnseenInput::merged)
+        && (consumer.framework().managesClients()
+            || !definitions.of(UnusedSettings.GROUP_ID).isEmpty())
+        && module.facts().pipelines().stream()
+            .filter(PipelineFact::hasTransaction)
+            .flatMap(each -> each.consumer().stream())
+            .anyMatch(each -> each.creation().equals(consumer.creation()));
   }
 
   /**

@@ -4,10 +4,15 @@ import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.exception.Exits;
 import dev.eoslint.analyzer.engine.spi.Engine;
+import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -75,5 +80,27 @@ public record FunctionRoots(Interpreter interpreter) {
   public void initialize(TypeSymbol.FieldSymbol field, State state) {
     Frame frame = frameIn(field.owner(), Optional.empty(), List.of());
     interpreter.staticFields().read(field, new ExecutionContext(state, frame, Exits.uncaught()));
+  }
+
+  /** The method around the function is not run, so its variables are known by their types only. */
+  public static AbstractValue closure(
+      Expression function, MethodSymbol method, List<Variable> locals, State state, Engine engine) {
+    TypeSymbol owner = method.owner();
+    AbstractValue self =
+        method.declaration().isStatic() ? new AbstractValue.Null() : engine.singleton(owner, state);
+    Frame startup = Frame.startup(owner, self);
+    Map<String, AbstractValue> captured = new HashMap<>();
+    List<AbstractValue> given = engine.parameters(method, state, startup);
+    for (int index = 0; index < given.size(); index++) {
+      captured.put(method.declaration().parameters().get(index).name(), given.get(index));
+    }
+    for (Variable local : locals) {
+      captured.put(
+          local.name(),
+          local.type().isInferred()
+              ? AbstractValue.opaque()
+              : engine.materialise(AbstractValue.opaque(), owner.resolve(local.type()), state));
+    }
+    return state.reference(new HeapObject.Closure(function, captured, self, owner));
   }
 }

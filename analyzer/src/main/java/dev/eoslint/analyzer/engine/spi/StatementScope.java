@@ -9,4 +9,13 @@ import java.util.Optional;
 public interface StatementScope {
   /** Is asked each time before the statement runs. */
   Optional<Frame.EnclosingScope> around(State state, Frame frame);
+
+  /** Returns one that asks both, and gives the first scope that it gets. */
+  default StatementScope or(StatementScope other) {
+    return (state, frame) -> {
+      Optional<Frame.EnclosingScope> own = around(state, frame);
+      Optional<Frame.EnclosingScope> second = other.around(state, frame);
+      return own.or(() -> second);
+    };
+  }
 }

@@ -11,7 +11,8 @@ record Items(MainCheck check) {
   static final Items EFFECTS = new Items(MainCheck.EFFECTS);
   static final String NAME_FILE =
       "Name the file with production's settings under 'configuration' in .eoslint.yml.";
-  static final String SUPPRESS = "Review it, and suppress it with a reason.";
+  static final String SUPPRESS =
+      "Check it yourself, and suppress 'not-checked' there with a reason.";
 
   CheckedItem passed(Site site, String reason) {
     return of(site, CheckedItem.Outcome.PASSED, reason);

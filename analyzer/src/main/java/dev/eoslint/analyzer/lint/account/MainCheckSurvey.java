@@ -23,7 +23,7 @@ public final class MainCheckSurvey {
    * Returns the items of all analyzed code, by place and check.
    *
    * @param findings those of the rules, with the infos and the suppressed ones
-   * @param runs whether a rule is on in a file
+   * @param runs whether the settings let a rule fail a run in a file
    */
   public static List<CheckedItem> of(
       ReadApplication read,
@@ -34,7 +34,7 @@ public final class MainCheckSurvey {
     MainFindings main = new MainFindings(findings);
     List<CheckedItem> followed =
         Stream.concat(
-                main.failures(),
+                main.failures(each -> !runs.test(each.rule(), each.site().file())),
                 deployed.stream()
                     .flatMap(model -> in(model.application(), main, read.withLibraries())))
             .toList();
@@ -72,11 +72,6 @@ public final class MainCheckSurvey {
           case NOT_CHECKED -> isOn.test(item.check().mainRule());
           case ACCEPTED, PASSED, NOT_APPLICABLE -> true;
         };
-    return counts
-        ? item
-        : new Items(item.check())
-            .accepted(
-                item.site(),
-                item.reason() + " The settings turn its rule off, or make it an info.");
+    return counts ? item : item.accepted("The settings turn its rule off, or make it an info.");
   }
 }

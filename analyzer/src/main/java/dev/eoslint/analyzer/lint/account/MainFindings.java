@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The findings of the four checks, by the places that they speak of. */
@@ -45,15 +46,16 @@ final class MainFindings {
                         }));
   }
 
-  Stream<CheckedItem> failures() {
+  /** Takes the findings that only the settings keep from failing a run. */
+  Stream<CheckedItem> failures(Predicate<Finding> turnedDown) {
+    Predicate<Finding> counts = turnedDown.or(MainFindings::fails);
     return byOwnPlace.entrySet().stream()
-        .filter(each -> each.getValue().stream().anyMatch(MainFindings::fails))
+        .filter(each -> each.getValue().stream().anyMatch(counts))
         .map(
             each ->
                 new Items(each.getKey().check())
                     .failed(
-                        each.getKey().site(),
-                        each.getValue().stream().filter(MainFindings::fails).toList()));
+                        each.getKey().site(), each.getValue().stream().filter(counts).toList()));
   }
 
   /** Returns the most severe finding at a place, or else the most severe one that points to it. */
