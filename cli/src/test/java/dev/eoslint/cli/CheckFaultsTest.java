@@ -47,7 +47,7 @@ final class CheckFaultsTest {
   void unreadableFilesAreIncomplete() throws IOException {
     String name = "Long".repeat(50);
     Path folder = Files.createDirectory(shop.path().resolve("near"));
-    Files.writeString(folder.resolve(name + ".java"), "class Far { /* KafkaTemplate */ }");
+    Files.writeString(folder.resolve(name + ".java"), "class Far { KafkaTemplate kafka; }");
     Path deepest = shop.path();
     while (deepest.resolve(name).toFile().mkdir()) {
       deepest = deepest.resolve(name);

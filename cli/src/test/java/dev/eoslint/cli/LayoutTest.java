@@ -125,7 +125,7 @@ final class LayoutTest {
   private Call fivePlaces(String severity) throws IOException {
     shop.write(".eoslint.yml", "rules:\n  sample-rule: " + severity + "\n");
     shop.write(
-        "Relay.java", "class Relay { // KafkaTemplate\n" + "  static {}\n".repeat(5) + "}\n");
+        "Relay.java", "class Relay { KafkaTemplate k;\n" + "  static {}\n".repeat(5) + "}\n");
     List<Problem> problems =
         IntStream.rangeClosed(1, 5)
             .mapToObj(

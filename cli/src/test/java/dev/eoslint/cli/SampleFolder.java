@@ -18,7 +18,7 @@ record SampleFolder(Path path) {
   static SampleFolder create(Path parent) throws IOException {
     SampleFolder shop = new SampleFolder(parent.toRealPath().resolve("shop"));
     Files.createDirectories(shop.file(".git"));
-    shop.write("Relay.java", "class Relay { // KafkaTemplate\n  String a;\n}\n");
+    shop.write("Relay.java", "class Relay { KafkaTemplate k;\n  String a;\n}\n");
     return shop;
   }
 

@@ -88,7 +88,7 @@ final class ImportedModules {
             .toList();
     List<ApplicationModule> makers =
         undeclared.stream()
-            .filter(file -> PRODUCER_BEAN.matcher(sources.text(file).content()).find())
+            .filter(file -> sources.text(file).mentions(PRODUCER_BEAN))
             .map(file -> modules.owning(file.path()))
             .distinct()
             .toList();
@@ -98,7 +98,7 @@ final class ImportedModules {
     for (SourceFile file : undeclared) {
       ApplicationModule user = modules.owning(file.path());
       if (!modules.partsOf(user).contains(makers.get(0))
-          && INJECTED_PRODUCER.matcher(sources.text(file).content()).find()) {
+          && sources.text(file).mentions(INJECTED_PRODUCER)) {
         missing.computeIfAbsent(user, first -> new LinkedHashSet<>()).add(makers.get(0));
       }
     }

@@ -104,7 +104,7 @@ final class LibraryConsumers {
   }
 
   private static Site placeOf(JavaFile.Import imported, SourceText text) {
-    int start = text.content().indexOf(imported.name());
+    int start = text.withoutComments().content().indexOf(imported.name());
     return start < 0
         ? Site.startOf(text.path())
         : text.site(start, start + imported.name().length());

@@ -107,7 +107,7 @@ final class UntiedConfiguration {
     mentions.forEach(
         (file, sites) -> {
           Set<ApplicationModule> meant = meantBy(file);
-          SourceText text = workspace.configuration().text(file);
+          SourceText text = workspace.configuration().text(file).withoutComments();
           sites.forEach(
               site ->
                   MainSetting.namedIn(text.line(site.startLine()))
@@ -256,12 +256,11 @@ final class UntiedConfiguration {
   }
 
   private List<Site> mentionsIn(SourceFile file) {
-    SourceText text = workspace.configuration().text(file);
+    SourceText text = workspace.configuration().text(file).withoutComments();
     return IntStream.rangeClosed(1, text.lineCount())
         .filter(
             number ->
-                !text.line(number).stripLeading().startsWith("#")
-                    && !MainSetting.namedIn(text.line(number))
+                !MainSetting.namedIn(text.line(number))
                         .allMatch(tied.getOrDefault(file.path(), Set.of())::contains)
                     && !isSuperseded(text, number)
                     && !passesValueOn(text, number))

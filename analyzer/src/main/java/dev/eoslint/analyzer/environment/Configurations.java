@@ -259,7 +259,7 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
     return moduleFiles
         .of(unit.classPath())
         .filter(file -> file.kind() == FileKind.OTHER_JVM_SOURCE && file.matters() && !file.test())
-        .anyMatch(file -> FACTORY.matcher(reader.text(file).content()).find());
+        .anyMatch(file -> reader.text(file).mentions(FACTORY));
   }
 
   /** Returns the unit's files about Kafka that no code was seen to load. */
@@ -323,7 +323,7 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
         .filter(file -> file.kind() != FileKind.HOCON && file.kind() != FileKind.DOTENV)
         .filter(file -> !file.test() && !file.isInLibrary())
         .forEach(file -> found.put(file, reader.text(file)));
-    found.values().removeIf(text -> words.stream().noneMatch(text.content()::contains));
+    found.values().removeIf(text -> words.stream().noneMatch(text::mentions));
     return found;
   }
 
@@ -343,7 +343,7 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
   Stream<ConfigDocument> settingDocuments(Pattern word) {
     return settingFiles()
         .filter(file -> file.kind() == FileKind.PROPERTIES || STRUCTURED.contains(file.kind()))
-        .filter(file -> word.matcher(reader.text(file).content()).find())
+        .filter(file -> reader.text(file).mentions(word))
         .flatMap(file -> reader.read(file).stream())
         .flatMap(file -> file.documents().stream());
   }
@@ -408,7 +408,7 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
     return settingFiles()
         .filter(file -> !isSharedLibrary() && STRUCTURED.contains(file.kind()))
         .filter(file -> !Environments.isDevelopment(file.name()))
-        .filter(file -> word.matcher(reader.text(file).content()).find())
+        .filter(file -> reader.text(file).mentions(word))
         .flatMap(file -> reader.read(file).stream())
         .toList();
   }

@@ -122,9 +122,11 @@ public final class VariableSearch {
   }
 
   private static boolean isIn(SourceText file, Pattern text) {
-    return file.content()
-        .lines()
-        .anyMatch(line -> !line.stripLeading().startsWith("#") && text.matcher(line).find());
+    return hasLine(file, text) && hasLine(file.withoutComments(), text);
+  }
+
+  private static boolean hasLine(SourceText file, Pattern text) {
+    return file.content().lines().anyMatch(text.asPredicate());
   }
 
   private boolean search(String name) {

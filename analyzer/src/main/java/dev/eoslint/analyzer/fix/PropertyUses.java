@@ -66,7 +66,10 @@ final class PropertyUses {
           .filter(
               site ->
                   sources.file(site.file()).stream()
-                      .anyMatch(file -> letters(sources.text(file).content()).contains(member)))
+                      .anyMatch(
+                          file ->
+                              letters(sources.text(file).withoutComments().content())
+                                  .contains(member)))
           .forEach(bound::add);
     }
     return bound.stream();
@@ -95,7 +98,7 @@ final class PropertyUses {
     Map<String, List<Site>> byName = new HashMap<>();
     for (SourceFile file : files) {
       SourceText text = sources.text(file);
-      Matcher use = search.pattern().matcher(text.content());
+      Matcher use = search.pattern().matcher(text.withoutComments().content());
       while (use.find()) {
         int number = text.lineOf(use.start());
         String line = text.line(number);

@@ -73,7 +73,7 @@ public final class VersionGaps {
       for (SourceText file : files) {
         Optional<Site> site =
             version
-                .matcher(file.content())
+                .matcher(file.withoutComments().content())
                 .results()
                 .filter(match -> before(match, file).contains(name))
                 .map(match -> file.site(match.start(), match.end()))
@@ -87,7 +87,8 @@ public final class VersionGaps {
   }
 
   private static String before(MatchResult match, SourceText file) {
-    return file.content()
+    return file.withoutComments()
+        .content()
         .substring(Math.max(0, match.start() - NEAR), match.start())
         .toLowerCase(Locale.ROOT);
   }

@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.source.index.WordFilter.SoughtText;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.nio.file.attribute.FileTime;
+import java.util.BitSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -27,6 +28,7 @@ final class Revision {
   private final Map<Derivation<?>, Deferred<?>> derived = new ConcurrentHashMap<>(0);
   private volatile FoundFile origin;
   private volatile @Nullable WordFilter allWords;
+  private volatile @Nullable BitSet comments;
   private volatile WeakReference<@Nullable SourceText> text = new WeakReference<>(null);
 
   /**
@@ -112,7 +114,7 @@ final class Revision {
     if (decoded.guessed() && file.matters()) {
       notices.add(guessedEncoding());
     }
-    SourceText read = new SourceText(file.path(), decoded.content());
+    SourceText read = new SourceText(file.path(), decoded.content(), file.kind());
     text = new WeakReference<>(read);
     return read;
   }
@@ -136,10 +138,13 @@ final class Revision {
     return bytecode().size() > 0 ? contains(sought, buffer) : passesFilter(sought, buffer);
   }
 
-  /** Most questions are for types, so the filter of all words is built only on demand. */
+  /**
+   * Most questions are for types, which the filter of the scan rules out for most files. It
+   * includes comments, so a hit is put to the filter of the code, which is built on demand.
+   */
   private boolean passesFilter(SoughtText sought, FileBuffer buffer) {
-    if (sought.isCapitalised()) {
-      return capitalisedWords.mayContain(sought);
+    if (sought.isCapitalised() && !capitalisedWords.mayContain(sought)) {
+      return false;
     }
     WordFilter filter = allWords;
     if (filter == null) {
@@ -154,7 +159,13 @@ final class Revision {
   }
 
   private FileBytes searchable(FileBuffer buffer) {
-    return content(buffer, true).withAsciiBytes();
+    FileBytes content = content(buffer, true).withAsciiBytes();
+    BitSet known = comments;
+    if (known == null) {
+      known = Comments.in(content, origin);
+      comments = known;
+    }
+    return Comments.blanked(content, known);
   }
 
   private FileBytes content(FileBuffer buffer, boolean onlyWords) {

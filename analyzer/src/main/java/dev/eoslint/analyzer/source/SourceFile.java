@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param location absolute path for reading
  * @param kind what language it is written in
  * @param test whether it belongs to tests
- * @param matters whether its bytes hold a word that makes it worth understanding
+ * @param matters whether it holds, outside of comments, a word that makes it worth understanding
  */
 public record SourceFile(String path, Path location, FileKind kind, boolean test, boolean matters) {
 

@@ -8,6 +8,8 @@ import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +21,8 @@ public final class SourceText {
 
   private final String path;
   private final String content;
+  private final @Nullable FileKind kind;
+  private volatile @Nullable SourceText code;
 
   /** Many texts are only searched, and never asked for a position. */
   private volatile int @Nullable [] knownLineStarts;
@@ -30,6 +34,12 @@ public final class SourceText {
    * @param content the text without byte order mark
    */
   public SourceText(String path, String content) {
+    this(path, content, null);
+  }
+
+  /** Takes the kind of a file whose name may not tell it. */
+  SourceText(String path, String content, @Nullable FileKind kind) {
+    this.kind = kind;
     this.path = path;
     this.content = content;
   }
@@ -48,6 +58,32 @@ public final class SourceText {
   /** Returns the whole text. */
   public String content() {
     return content;
+  }
+
+  /** Returns the text with spaces in place of its comments. Searches read this, parsers do not. */
+  public SourceText withoutComments() {
+    SourceText known = code;
+    if (known == null) {
+      known =
+          Optional.ofNullable(kind)
+              .or(() -> FileKind.of(path))
+              .map(
+                  language ->
+                      new SourceText(path, Comments.blanked(content, language, path), language))
+              .orElse(this);
+      code = known;
+    }
+    return known;
+  }
+
+  /** Returns whether {@code part} occurs outside of comments. */
+  public boolean mentions(String part) {
+    return content.contains(part) && withoutComments().content.contains(part);
+  }
+
+  /** Returns whether {@code word} is found outside of comments. */
+  public boolean mentions(Pattern word) {
+    return word.matcher(content).find() && word.matcher(withoutComments().content).find();
   }
 
   /** Returns the number of lines; a final line end opens an empty last line. */

@@ -232,7 +232,7 @@ public final class SourceTree {
   }
 
   /**
-   * Returns the Java files that contain a word, anywhere, also in comments and strings, sorted by
+   * Returns the Java files that contain a word, in code or strings but not in comments, sorted by
    * path.
    *
    * @param word ASCII text such as an identifier; parts of longer words do not count

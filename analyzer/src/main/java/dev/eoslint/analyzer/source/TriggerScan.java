@@ -46,7 +46,8 @@ record TriggerScan(TriggerWords triggerWords, Notices notices) {
       }
       FileBytes searched = content.withAsciiBytes();
       boolean matters =
-          triggerWords.matcher(found.kind()).matches(searched.bytes(), searched.length());
+          hasTrigger(searched, found)
+              && hasTrigger(Comments.blankedExceptDirectives(searched, found), found);
       SourceFile file = sourceFile(found, matters);
       boolean askedForWords = found.kind() == FileKind.JAVA;
       return Optional.of(
@@ -59,6 +60,10 @@ record TriggerScan(TriggerWords triggerWords, Notices notices) {
       notices.incomplete(found.path().toString(), Notices.FILE_UNREADABLE);
       return Optional.empty();
     }
+  }
+
+  private boolean hasTrigger(FileBytes content, FoundFile found) {
+    return triggerWords.matcher(found.kind()).matches(content.bytes(), content.length());
   }
 
   /** Two different 32-bit checks, both of which processors compute in hardware. */

@@ -24,8 +24,8 @@ public final class TriggerWords {
   /**
    * Returns trigger words.
    *
-   * @param javaWords what makes a Java file matter wherever it stands, also inside longer words;
-   *     letter case counts
+   * @param javaWords what makes a Java file matter anywhere outside of comments, also inside longer
+   *     words; letter case counts
    * @param configurationWords the same for files of all other kinds; letter case does not count
    * @throws IllegalArgumentException when a word is shorter than two characters or not ASCII
    */

@@ -78,9 +78,9 @@ public final class JavaProject {
     return sources;
   }
 
-  /** Returns the text of a file. */
+  /** Returns the text of a file, with spaces in place of its comments. */
   public String contentOf(SourceFile file) {
-    return sources.text(file).content();
+    return sources.text(file).withoutComments().content();
   }
 
   /** Returns the parsed form of {@code file}. */
@@ -317,7 +317,7 @@ public final class JavaProject {
 
     @Override
     public Boolean from(SourceFile file, SourceText text, Consumer<Notice> later) {
-      return text.content().contains(name);
+      return text.mentions(name);
     }
   }
 

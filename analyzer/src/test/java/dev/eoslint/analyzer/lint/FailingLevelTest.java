@@ -25,7 +25,7 @@ final class FailingLevelTest {
   void isReachedFromItsSeverityOn(FailingLevel level, Severity severity, boolean reached) {
     LintResult result =
         new SampleProject(folder)
-            .with("Relay.java", "class Relay { /* firstProblem */ }\n")
+            .with("Relay.java", "class Relay { int firstProblem; }\n")
             .lint(LintSettings.defaults().withRule("first-rule", RuleSetting.of(severity)));
 
     assertThat(level.isReachedBy(result)).isEqualTo(reached);

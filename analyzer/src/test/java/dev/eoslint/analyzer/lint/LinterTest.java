@@ -216,7 +216,7 @@ final class LinterTest {
   void countsWhatItLookedAt() {
     LintResult result =
         new SampleProject(folder)
-            .with("Relay.java", "class Relay { /* firstProblem */ }\n")
+            .with("Relay.java", "class Relay { int firstProblem; }\n")
             .with("Plain.java", "class Plain {}\n")
             .with("application.yml", "a: b\n")
             .lint();
@@ -229,8 +229,8 @@ final class LinterTest {
   void obeysExcludes() {
     SampleProject project =
         new SampleProject(folder)
-            .with("src/Relay.java", "class Relay { /* firstProblem */ }\n")
-            .with("generated/Other.java", "class Other { /* firstProblem */ }\n");
+            .with("src/Relay.java", "class Relay { int firstProblem; }\n")
+            .with("generated/Other.java", "class Other { int firstProblem; }\n");
 
     assertThat(project.lint(LintSettings.defaults().withExcludes(List.of("generated"))).findings())
         .extracting(finding -> finding.site().file())
@@ -241,7 +241,7 @@ final class LinterTest {
   void looksAtTestsOnlyWhenAsked() {
     SampleProject project =
         new SampleProject(folder)
-            .with("src/test/java/RelayTest.java", "class RelayTest { /* firstProblem */ }\n");
+            .with("src/test/java/RelayTest.java", "class RelayTest { int firstProblem; }\n");
 
     assertThat(project.lint().findings()).isEmpty();
     assertThat(project.lint(LintSettings.defaults().withIncludeTests(true)).findings()).hasSize(1);

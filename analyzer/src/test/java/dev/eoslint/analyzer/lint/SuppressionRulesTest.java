@@ -122,7 +122,7 @@ final class SuppressionRulesTest {
   void isNotJudgedUnusedInAnIncompleteRun() {
     LintResult result =
         project("Relay.java", "class Relay {} // eoslint:ignore[first-rule] why\n")
-            .with("Broken.java", "class Broken { /* Problem */ int = }\n")
+            .with("Broken.java", "class Broken { Problem p; int = }\n")
             .lint();
 
     assertThat(result.incomplete()).isTrue();

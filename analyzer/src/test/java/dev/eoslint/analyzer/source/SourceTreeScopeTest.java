@@ -62,7 +62,7 @@ final class SourceTreeScopeTest {
   void tellsWhichFilesMatter() throws IOException {
     write(root, "A.java", PRODUCER);
     write(root, "B.java", "class B {}");
-    write(root, "C.java", "// kafka");
+    write(root, "C.java", "import kafka.Client;");
     write(root, "a.properties", "spring.KAFKA.x=1");
     write(root, "b.properties", "KafkaProducer=1");
     write(root, "c.properties", "a=b");

@@ -57,8 +57,8 @@ final class ConnectFile {
   ConnectFile(SourceFile file, SourceText text) {
     this.file = file;
     if (file.kind() == FileKind.JSON
-        && !text.content().contains(Connector.CLASS)
-        && !text.content().contains("kafka.strimzi.io")) {
+        && !text.mentions(Connector.CLASS)
+        && !text.mentions("kafka.strimzi.io")) {
       return;
     }
     ConfigReaders.read(file, text)

@@ -30,14 +30,13 @@ final class InlineJson {
    */
   static List<ConfigFile> in(SourceText script, int most) {
     List<ConfigFile> objects = new ArrayList<>();
-    String content = script.content();
+    String content = script.withoutComments().content();
     Matcher start = OBJECT_START.matcher(content);
     int end = 0;
     while (objects.size() < most && start.find(end)) {
       end = endOfObject(content, start.start());
       String object = content.substring(start.start(), end);
-      if (object.contains('"' + Connector.CLASS + '"')
-          && !script.line(script.lineOf(start.start())).stripLeading().startsWith("#")) {
+      if (object.contains('"' + Connector.CLASS + '"')) {
         Site origin = script.site(start.start(), start.start());
         objects.add(
             ConfigReaders.json()

@@ -24,7 +24,7 @@ public final class MicronautDialect implements Dialect {
   @Override
   public boolean launches(SourceTree module) {
     return module.javaFilesContaining("Micronaut").stream()
-        .anyMatch(file -> module.text(file).content().contains("io.micronaut.runtime.Micronaut"));
+        .anyMatch(file -> module.text(file).mentions("io.micronaut.runtime.Micronaut"));
   }
 
   @Override

@@ -41,7 +41,7 @@ public final class SmallRyeDialect implements Dialect {
     return Channels.mayConfigureChannels(module)
         && module.files().stream()
             .filter(file -> file.name().equals("pom.xml") || MicroProfileConfig.reads(file.path()))
-            .map(file -> module.text(file).content())
+            .map(file -> module.text(file).withoutComments().content())
             .anyMatch(text -> SIGNS_OF_SERVICE.stream().anyMatch(text::contains));
   }
 

@@ -54,7 +54,7 @@ final class FeatureCommands {
   static List<TransactionVersion> read(ConfigurationFiles files) {
     return Stream.of(FileKind.SHELL, FileKind.YAML)
         .flatMap(kind -> files.ofKind(kind).stream())
-        .filter(file -> file.matters() && files.text(file).content().contains(FEATURE))
+        .filter(file -> file.matters() && files.text(file).mentions(FEATURE))
         .filter(file -> DevelopmentSigns.in(file.path(), List.of()).isEmpty())
         .flatMap(file -> last(commands(file, files)).stream())
         .sorted(Comparator.comparing(TransactionVersion::site))

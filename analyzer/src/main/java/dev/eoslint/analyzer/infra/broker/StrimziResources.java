@@ -49,7 +49,7 @@ final class StrimziResources {
   static StrimziResources read(ConfigurationFiles files, Modules modules) {
     StrimziResources strimzi = new StrimziResources(modules);
     for (SourceFile file : files.ofKind(FileKind.YAML)) {
-      if (files.text(file).content().contains(API)) {
+      if (files.text(file).mentions(API)) {
         files
             .documents(file)
             .filter(StrimziResources::isResource)

@@ -46,7 +46,7 @@ final class EnvFiles {
     this.modules = modules;
     if (!files.ofKind(FileKind.DOTENV).isEmpty()) {
       files.ofKind(FileKind.SHELL).stream()
-          .filter(script -> files.text(script).content().contains(".env"))
+          .filter(script -> files.text(script).mentions(".env"))
           .forEach(script -> scripts.put(script, ShellCommand.in(files.text(script))));
     }
   }

@@ -31,7 +31,7 @@ final class GeneratedDeployments {
     return Stream.of(FileKind.PROPERTIES, FileKind.YAML)
         .flatMap(kind -> files.ofKind(kind).stream())
         .filter(file -> file.name().matches("application(-prod)?\\.\\w+"))
-        .filter(file -> files.text(file).content().contains("replicas"))
+        .filter(file -> files.text(file).mentions("replicas"))
         .flatMap(file -> files.read(file).stream())
         .flatMap(content -> replicas(content).stream())
         .flatMap(entry -> deployments(entry, modules))

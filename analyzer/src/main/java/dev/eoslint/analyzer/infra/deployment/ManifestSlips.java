@@ -22,7 +22,7 @@ final class ManifestSlips {
 
   /** Returns a gap for the first slip in a Kubernetes manifest; empty for any other YAML. */
   static Optional<CoverageGap> in(SourceText text) {
-    String content = text.content();
+    String content = text.withoutComments().content();
     if (!content.contains("apiVersion:")) {
       return Optional.empty();
     }
@@ -43,7 +43,7 @@ final class ManifestSlips {
       }
     }
     Matcher space = NO_BREAK_SPACE.matcher(content);
-    return content.indexOf('\u00A0') >= 0 && ManifestScan.mayMatter(content) && space.find()
+    return content.indexOf('\u00A0') >= 0 && ManifestScan.mayMatter(text) && space.find()
         ? gap(
             text,
             space,

@@ -127,11 +127,11 @@ final class ModuleImages {
         .flatMap(
             script ->
                 IntStream.rangeClosed(1, script.lineCount())
-                    .filter(line -> !script.line(line).stripLeading().startsWith("#"))
                     .mapToObj(
                         line ->
                             UnreadSettings.in(
-                                script.line(line), new Site(script.path(), line, 1, line, 1)))
+                                script.withoutComments().line(line),
+                                new Site(script.path(), line, 1, line, 1)))
                     .flatMap(Optional::stream));
   }
 
@@ -163,7 +163,7 @@ final class ModuleImages {
     Dockerfile read =
         Dockerfile.read(text, name -> filesSetting(name, module).findAny().isPresent());
     if (!isServer(read.image().base(), file)
-        && (RUNS_JAVA.matcher(text.content()).find()
+        && (text.mentions(RUNS_JAVA)
             || (file.folder().equals(module.root()) && variantOf(file).isEmpty()))) {
       dockerfiles.computeIfAbsent(module, any -> new ArrayList<>()).add(read);
     }
@@ -199,7 +199,7 @@ final class ModuleImages {
 
   private Set<String> namesSetIn(SourceFile file) {
     return SET_NAME
-        .matcher(files.text(file).content())
+        .matcher(files.text(file).withoutComments().content())
         .results()
         .map(found -> found.group(1))
         .filter(Objects::nonNull)

@@ -195,6 +195,6 @@ final class WorkloadReader {
   }
 
   private boolean mayBeManifest(SourceFile file) {
-    return Overlay.isKustomization(file) || ManifestScan.mayMatter(files.text(file).content());
+    return Overlay.isKustomization(file) || ManifestScan.mayMatter(files.text(file));
   }
 }

@@ -119,7 +119,7 @@ public final class HelmReader {
     List<SourceText> templates =
         chart.templates().stream()
             .map(files::text)
-            .filter(text -> ManifestScan.mayMatter(text.content()))
+            .filter(text -> ManifestScan.mayMatter(text))
             .toList();
     valuesOf(chart)
         .forEach(

@@ -91,7 +91,7 @@ final class OverlayBuild {
             base -> apply(base, resources),
             () ->
                 manifestsAt(path)
-                    .filter(file -> ManifestScan.mayMatter(files.text(file).content()))
+                    .filter(file -> ManifestScan.mayMatter(files.text(file)))
                     .forEach(
                         file -> nodesOf(file).forEach(node -> resources.add(new Resource(node)))));
     return resources;

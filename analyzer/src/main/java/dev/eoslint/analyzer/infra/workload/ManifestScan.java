@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.infra.workload;
 
 import dev.eoslint.analyzer.knowledge.library.ApiTables;
+import dev.eoslint.analyzer.source.SourceText;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -18,7 +19,11 @@ public final class ManifestScan {
   private ManifestScan() {}
 
   /** Returns whether a text names a kind of manifest that matters, or looks like a Compose file. */
-  public static boolean mayMatter(String text) {
+  public static boolean mayMatter(SourceText text) {
+    return mayMatter(text.content()) && mayMatter(text.withoutComments().content());
+  }
+
+  static boolean mayMatter(String text) {
     return text.startsWith("services:")
         || text.contains("\nservices:")
         || text.contains("serving.knative.dev")

@@ -98,9 +98,10 @@ final class SchemaFiles {
         .toList();
   }
 
+  /** The header is a comment to SQL, but a directive to Liquibase. */
   private boolean isOfLiquibase(SourceFile file) {
     return !FileKind.SQL.isOf(file.path())
-        || FORMATTED_SQL.matcher(project.contentOf(file)).lookingAt()
+        || FORMATTED_SQL.matcher(project.sources().text(file).content()).lookingAt()
         || (Guess.LIQUIBASE_FOLDER.matches(file.path()) && !MigrationPaths.isOfFlyway(file.path()));
   }
 
@@ -127,7 +128,8 @@ final class SchemaFiles {
     }
     if (FileKind.SQL.isOf(file.path())) {
       apply(
-          project.contentOf(file), offset -> project.sources().text(file).site(offset, offset + 1));
+          project.sources().text(file).content(),
+          offset -> project.sources().text(file).site(offset, offset + 1));
     }
     for (ChangeLogs.Part part : partsOf(file)) {
       if (part instanceof ChangeLogs.Script script) {

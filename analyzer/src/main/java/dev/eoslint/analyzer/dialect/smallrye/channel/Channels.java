@@ -86,7 +86,7 @@ public final class Channels {
     return Stream.of(FileKind.PROPERTIES, FileKind.YAML)
         .flatMap(kind -> sources.files(kind).stream())
         .filter(file -> MicroProfileConfig.reads(file.path()))
-        .anyMatch(file -> sources.text(file).content().contains("messaging"));
+        .anyMatch(file -> sources.text(file).mentions("messaging"));
   }
 
   private Set<String> names(Direction direction, MicroProfileConfig config) {

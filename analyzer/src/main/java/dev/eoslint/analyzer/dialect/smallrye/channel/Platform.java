@@ -121,7 +121,7 @@ public final class Platform {
     SourceTree sources = module.project().sources();
     return Stream.concat(
             module.project().filesContaining("Produces").stream(), otherLanguages.stream())
-        .map(file -> sources.text(file).content())
+        .map(file -> sources.text(file).withoutComments().content())
         .anyMatch(
             text ->
                 text.contains("Produces")

@@ -45,7 +45,10 @@ final class AutoConfigurations {
     SourceTree sources = module.project().sources();
     return sources.files(FileKind.PROPERTIES).stream()
         .filter(file -> FileKind.registersBeans(file.name()) && isReadByBoot(file))
-        .flatMap(file -> namesIn(COMMENT.matcher(sources.text(file).content()).replaceAll("")))
+        .flatMap(
+            file ->
+                namesIn(
+                    COMMENT.matcher(sources.text(file).withoutComments().content()).replaceAll("")))
         .collect(Collectors.toSet());
   }
 

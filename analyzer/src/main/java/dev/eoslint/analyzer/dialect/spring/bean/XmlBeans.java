@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  */
 @TextParser
 public final class XmlBeans {
-  private static final Pattern COMMENT = Pattern.compile("(?s)<!--.*?(?:-->|\\z)");
+
   private static final Pattern KAFKA =
       Pattern.compile(
           "(?:apache|springframework|integration)[./]kafka|bootstrap\\.servers|transactional\\.id");
@@ -49,8 +49,7 @@ public final class XmlBeans {
   }
 
   private void add(SourceText file) {
-    String text =
-        COMMENT.matcher(file.content()).replaceAll(comment -> " ".repeat(comment.group().length()));
+    String text = file.withoutComments().content();
     Matcher kafka = KAFKA.matcher(text);
     if ((text.contains("<beans") || text.contains("springframework.org/schema/beans"))
         && kafka.find()) {
