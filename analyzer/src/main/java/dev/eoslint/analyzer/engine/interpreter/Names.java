@@ -97,7 +97,7 @@ record Names(Interpreter interpreter) {
                 field ->
                     StaticFields.isStatic(field)
                         ? interpreter.staticFields().read(field, at)
-                        : interpreter.fields().read(scope, field, at))
+                        : interpreter.fields().read(holderOf(field, scope, at), field, at))
             .or(
                 () ->
                     select.name().equals("length")
@@ -106,6 +106,20 @@ record Names(Interpreter interpreter) {
             .orElseGet(() -> interpreter.fields().readOpaque(scope, select.name(), at.state()));
     interpreter.recorder().read(select.site(), select.name(), scope, value, at.state(), at.frame());
     return value;
+  }
+
+  /**
+   * An injected bean is only named until it is used. Reading a setting from its field, as in {@code
+   * settings.prefix}, uses it just as a call of the getter does.
+   */
+  private AbstractValue holderOf(FieldSymbol field, AbstractValue scope, ExecutionContext at) {
+    return scope
+        .typeIfOpaque()
+        .filter(type -> scope.sources().isEmpty())
+        .flatMap(JavaType::symbol)
+        .filter(type -> interpreter.symbolicInputs().isSetAtStartup(field, type))
+        .map(type -> interpreter.symbolicInputs().singleton(type, at.state()))
+        .orElse(scope);
   }
 
   AbstractValue self(Expression.This self, ExecutionContext at) {

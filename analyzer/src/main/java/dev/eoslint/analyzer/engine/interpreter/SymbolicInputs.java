@@ -263,6 +263,14 @@ final class SymbolicInputs {
         state);
   }
 
+  /** Returns whether a field gets its value when a container makes the bean of {@code type}. */
+  boolean isSetAtStartup(FieldSymbol field, TypeSymbol type) {
+    return namesProperty(field.declaration().annotations())
+        || interpreter.framework().fills(type)
+        || (interpreter.framework().manages(type)
+            && (field.declaration().isFinal() || field.type().is("java.lang.String")));
+  }
+
   private boolean getsProperties(TypeSymbol type) {
     return type.lineage().stream()
         .flatMap(each -> each.declaration().fields().stream())
