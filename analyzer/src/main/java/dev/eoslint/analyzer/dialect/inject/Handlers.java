@@ -32,16 +32,6 @@ public final class Handlers {
 
   private static final Set<String> REQUESTS = ApiTables.types("request-annotations");
 
-  /** Annotations of methods that get messages, or that a clock calls. */
-  private static final Set<String> OTHERS =
-      Set.of(
-          LISTENER,
-          "org.springframework.kafka.annotation.KafkaHandler",
-          "org.springframework.amqp.rabbit.annotation.RabbitListener",
-          "org.springframework.jms.annotation.JmsListener",
-          "org.springframework.scheduling.annotation.Scheduled",
-          "org.eclipse.microprofile.reactive.messaging.Incoming");
-
   private static final Set<String> SERVLET_METHODS =
       Set.of("doGet", "doPost", "doPut", "doDelete", "doPatch", "service");
 
@@ -65,14 +55,14 @@ public final class Handlers {
 
   /** Returns whether this is the name of an annotation that this class asks for. */
   public static boolean isKnown(String qualifiedName) {
-    return REQUESTS.contains(qualifiedName) || OTHERS.contains(qualifiedName);
+    return REQUESTS.contains(qualifiedName) || RecurringMethods.isKnown(qualifiedName);
   }
 
-  /** Returns whether an annotation says that a framework calls {@code method} again and again. */
+  /** Returns whether a framework calls {@code method} again and again. */
   public static boolean isOne(MethodSymbol method) {
     List<Annotation> annotations = method.declaration().annotations();
     return Annotated.find(annotations, REQUESTS, method.owner()).isPresent()
-        || Annotated.find(annotations, OTHERS, method.owner()).isPresent();
+        || RecurringMethods.contains(method);
   }
 
   /** Returns what the threads are that call {@code method} at the same time, if they do. */
