@@ -25,7 +25,7 @@ record Collaborator(String name, Reach reach, Guesser guesser) {
   enum Reach {
     /** It outlives the record, as a field, a parameter or a class with static methods does. */
     HELD,
-    /** A held one has returned it, as in {@code sdk.payments()}. */
+    /** A held one hands it out, as in {@code sdk.payments()} or {@code sdk.payments}. */
     CHAINED,
     /** It is a method that the calling class inherits or does not declare. */
     OWN,
@@ -40,8 +40,8 @@ record Collaborator(String name, Reach reach, Guesser guesser) {
     if (written.isEmpty() || written.get() instanceof Expression.This) {
       return new Collaborator(
           "", call.receiver().isPresent() && written.isEmpty() ? Reach.DATA : Reach.OWN, guesser);
-    } else if (type.isEmpty() && valueOf(written.get(), call) instanceof Expression.Call link) {
-      return chained(link, call, guesser);
+    } else if (type.isEmpty() && isLink(valueOf(written.get(), call))) {
+      return chained(valueOf(written.get(), call), call, guesser);
     }
     Optional<String> variable = written.get().variableName();
     String name = type.or(() -> variable).orElse("");
@@ -86,14 +86,26 @@ record Collaborator(String name, Reach reach, Guesser guesser) {
         : receiver;
   }
 
-  /** The types along a chain are not known, so its start names it. */
-  private static Collaborator chained(Expression.Call link, UnfollowedCall call, Guesser guesser) {
-    if (link.scope().isEmpty()) {
-      return new Collaborator(link.name(), Reach.CHAINED, guesser);
-    } else if (link.scope().get() instanceof Expression.Call earlier) {
-      return chained(earlier, call, guesser);
+  private static boolean isLink(Expression code) {
+    return code instanceof Expression.Call
+        || (code instanceof Expression.Select && code.variableName().isEmpty());
+  }
+
+  /** The types along a chain of calls and fields are not known, so its start names it. */
+  private static Collaborator chained(Expression link, UnfollowedCall call, Guesser guesser) {
+    if (link instanceof Expression.Call step) {
+      boolean looksUp =
+          !step.arguments().isEmpty()
+              && step.scope().filter(scope -> !isLink(scope)).isPresent()
+              && CallDefaults.isQuery(step.name(), guesser);
+      return step.scope()
+          .map(scope -> chained(scope, call, guesser))
+          .map(start -> looksUp ? new Collaborator(start.name(), Reach.DATA, guesser) : start)
+          .orElseGet(() -> new Collaborator(step.name(), Reach.CHAINED, guesser));
+    } else if (link instanceof Expression.Select field && isLink(field)) {
+      return chained(field.scope(), call, guesser);
     }
-    Optional<String> variable = link.scope().get().variableName();
+    Optional<String> variable = link.variableName();
     Optional<AbstractValue> local = variable.flatMap(call.state()::variable);
     String name =
         local
@@ -107,9 +119,7 @@ record Collaborator(String name, Reach reach, Guesser guesser) {
             .or(() -> variable)
             .orElse("");
     boolean data =
-        variable.isEmpty()
-            || local.filter(value -> !value.sources().isEmpty()).isPresent()
-            || (CallDefaults.isQuery(link.name(), guesser) && !link.arguments().isEmpty());
+        variable.isEmpty() || local.filter(value -> !value.sources().isEmpty()).isPresent();
     return new Collaborator(name, data ? Reach.DATA : Reach.CHAINED, guesser);
   }
 
