@@ -70,7 +70,7 @@ final class CatalogueCalls implements LibrarySemantics {
 
   @Override
   public Optional<AbstractValue> call(Invocation written) {
-    Invocation invocation = withoutSession(UntypedClients.typed(written));
+    Invocation invocation = withoutSession(UntypedClients.typed(written, catalogue));
     Optional<TypeRules> rules =
         invocation
             .type()

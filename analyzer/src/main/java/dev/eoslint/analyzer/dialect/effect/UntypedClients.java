@@ -1,7 +1,9 @@
 package dev.eoslint.analyzer.dialect.effect;
 
 import dev.eoslint.analyzer.dialect.effect.call.CallObjects;
+import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
 import dev.eoslint.analyzer.dialect.effect.idempotency.KafkaTransactions;
+import dev.eoslint.analyzer.engine.query.CalledNames;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.ir.Expression;
@@ -11,26 +13,39 @@ import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Recognizes a well-known client in a Kafka transaction whose type the code does not show, as with
- * an inherited field or the result of an unknown builder. Its calls are then judged by their
- * arguments.
+ * an inherited field, the result of an unknown builder, or a vendor's subtype. Its calls are then
+ * judged by their arguments.
  */
 final class UntypedClients {
   private static final String CONNECTION = "java.sql.Connection";
   private static final String REST_TEMPLATE = "org.springframework.web.client.RestTemplate";
 
   private static final Map<String, String> BY_VARIABLE = ApiTables.pairs("client-variables");
+  private static final Map<String, String> BY_ARGUMENT = ApiTables.pairs("client-signatures");
+  private static final Set<String> PARENTS = new TreeSet<>(ApiTables.types("extended-clients"));
 
   private UntypedClients() {}
 
   /** Returns the call with the type of its client, or as it is. */
-  static Invocation typed(Invocation call) {
-    if (call.type().isPresent() || call.receiver().isEmpty() || !KafkaTransactions.surround(call)) {
+  static Invocation typed(Invocation call, Catalogue catalogue) {
+    if (call.receiver().isEmpty()
+        || !KafkaTransactions.surround(call)
+        || call.type().filter(known -> !mayBeSubtype(known, catalogue)).isPresent()) {
       return call;
     }
-    Optional<JavaType> type = bySignature(call).or(() -> byVariable(call)).map(JavaType::library);
+    Optional<JavaType> type =
+        bySignature(call)
+            .or(() -> byChain(call))
+            .or(() -> call.type().isEmpty() ? byVariable(call) : byTypeName(call, catalogue))
+            .map(JavaType::library);
+    if (type.isEmpty()) {
+      return call;
+    }
     return new Invocation(
         call.site(),
         type,
@@ -42,10 +57,44 @@ final class UntypedClients {
         call.engine());
   }
 
+  /** The supertypes of a library's type are not seen, so one that no table lists can have any. */
+  private static boolean mayBeSubtype(JavaType type, Catalogue catalogue) {
+    return type.symbol().isEmpty()
+        && !type.name().startsWith("java.")
+        && catalogue.rulesOf(type.name()).isEmpty()
+        && !catalogue.knows(type.name());
+  }
+
+  /**
+   * A subtype is named after its parent, as {@code OAuth2RestTemplate} is. Wrappers are called
+   * {@code ...Client} too, and have methods of their own.
+   */
+  private static Optional<String> byTypeName(Invocation call, Catalogue catalogue) {
+    return PARENTS.stream()
+        .filter(parent -> call.typeName().endsWith(parent.substring(parent.lastIndexOf('.') + 1)))
+        .filter(
+            parent ->
+                catalogue
+                    .rulesOf(parent)
+                    .flatMap(rules -> rules.rule(call.method(), call.arguments().size()))
+                    .filter(rule -> rule.methods().contains(call.method()))
+                    .isPresent())
+        .findFirst();
+  }
+
+  /** Only JAX-RS goes from {@code target(url)} to {@code request()}. */
+  private static Optional<String> byChain(Invocation call) {
+    return call.method().equals("target")
+            && call.arguments().size() == 1
+            && CalledNames.in(call.frame().type().declaration()).contains("request")
+        ? Optional.of("jakarta.ws.rs.client.Client")
+        : Optional.empty();
+  }
+
   private static Optional<String> bySignature(Invocation call) {
     String method = call.method();
     if (LibraryName.REST_TEMPLATE_METHOD.matches(method)
-        || (method.equals("exchange") && call.arguments().size() >= 4)) {
+        || (method.equals("exchange") && call.type().isEmpty() && call.arguments().size() >= 4)) {
       return Optional.of(REST_TEMPLATE);
     } else if (method.equals("prepareStatement") || method.equals("createStatement")) {
       return Optional.of(CONNECTION);
@@ -54,8 +103,7 @@ final class UntypedClients {
     }
     return call.argument(0)
         .flatMap(new CallObjects(call)::typeOf)
-        .filter("java.net.http.HttpRequest"::equals)
-        .map(request -> "java.net.http.HttpClient");
+        .map(argument -> BY_ARGUMENT.get(method + "(" + argument + ")"));
   }
 
   private static Optional<String> byVariable(Invocation call) {
