@@ -165,7 +165,12 @@ final class TemplateSemantics implements LibrarySemantics {
         factory.isPresent()
             && Transactions.around(invocation.frame()).isNone()
             && !rules.get().needsTransaction();
-    if (plain || allowedOutside) {
+    boolean unconfigured =
+        invocation
+            .receiverAttribute(SpringTypes.FACTORY_ATTRIBUTE)
+            .flatMap(boots -> invocation.state().attribute(boots, SpringTypes.DEFAULTS_ATTRIBUTE))
+            .isPresent();
+    if (plain || allowedOutside || unconfigured) {
       facts.addPlainSend(send);
     }
     if (!plain) {

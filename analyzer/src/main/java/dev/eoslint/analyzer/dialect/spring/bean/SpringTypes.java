@@ -83,6 +83,9 @@ public final class SpringTypes {
   /** The attribute with the prefix of {@link #boundProperties}. */
   public static final String PREFIX_ATTRIBUTE = "property prefix";
 
+  /** Marks Boot's producer factory if nothing configures it, so that it has no transactions. */
+  public static final String DEFAULTS_ATTRIBUTE = "only defaults";
+
   private SpringTypes() {}
 
   /** Returns whether this is the object of Boot that holds its properties, or one inside of it. */

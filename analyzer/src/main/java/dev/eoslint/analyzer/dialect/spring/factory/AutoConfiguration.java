@@ -125,10 +125,24 @@ public final class AutoConfiguration {
     boolean first = producer.isEmpty();
     Optional<ClientFact> fact = producer();
     fact.ifPresent(known -> facts.attach(factory.id(), known));
+    if (fact.isEmpty() && hasOnlyDefaults()) {
+      at.setAttribute(factory, SpringTypes.DEFAULTS_ATTRIBUTE, AbstractValue.opaque());
+    }
     if (first && fact.isPresent() && !beanFactory.customize(PRODUCER_CUSTOMIZER, factory, at)) {
       Overrides.UNKNOWN.applyTo(fact.get());
     }
     return factory;
+  }
+
+  /**
+   * A producer that no line configures has no place in the model, but it still writes its topics.
+   */
+  private boolean hasOnlyDefaults() {
+    return beans.xml().producers().isEmpty()
+        && configurations.springEnvironment().complete()
+        && !configurations.hasUnreadPropertySources()
+        && beans.unreadKafkaImport().isEmpty()
+        && !beans.mentions(PRODUCER_CUSTOMIZER, "setTransactionIdPrefix", "executeInTransaction");
   }
 
   /** This producer does not join the model, so no rule on ids or settings rests on it. */

@@ -1,0 +1,3 @@
+package ferry;
+
+record Letter(String topic, String text) {}
