@@ -46,6 +46,8 @@ final class Topics {
   static Set<String> writtenOnlyPlainly(KafkaApplication application) {
     Set<String> plain = new TreeSet<>();
     application.plainSends().forEach(send -> plain.addAll(TopicNames.of(send.topic())));
+    // Dead letters are copies of the input, and no more in doubt than it is.
+    plain.addAll(plain.stream().map(topic -> topic + "-dlt").toList());
     plain.removeAll(writtenInTransactions(application).keySet());
     plain.removeIf(
         topic ->

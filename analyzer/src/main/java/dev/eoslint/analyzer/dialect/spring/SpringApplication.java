@@ -60,7 +60,7 @@ final class SpringApplication implements DialectSession {
     this.boot = new AutoConfiguration(beans, module.configurations(), producers, module.facts());
     this.deliveries = new Deliveries(module, beans, boot.beanFactory());
     this.requirements = new TransactionRequirements(module, beans, producers);
-    this.containers = new ContainersInCode(module, boot, producers);
+    this.containers = new ContainersInCode(module, beans, boot, producers);
 
     this.events = new EventSemantics(beans);
     this.calls = new ListenerCalls(module.facts());
@@ -120,6 +120,9 @@ final class SpringApplication implements DialectSession {
       Interpreter interpreter, Predicate<SourceFile> own, Predicate<MethodSymbol> claimed) {
     isFollowed =
         method -> interpreter.enteredMethods().contains(method) || !interpreter.mayRun(method);
+    if (module.unit().kind() == AnalysisUnit.Kind.APPLICATION) {
+      containers.addUnseen(interpreter.engine());
+    }
     for (SpringBeans.Bean bean :
         beans.ofType(SpringTypes.declaredAs(SpringTypes.PRODUCER_FACTORY))) {
       List<TypeSymbol> heirs = beans.heirsOf(bean.method().owner());

@@ -2,7 +2,6 @@ package dev.eoslint.analyzer.dialect.spring.delivery;
 
 import dev.eoslint.analyzer.dialect.inject.Execution;
 import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotation;
-import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotations;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
@@ -15,7 +14,6 @@ import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * A listener method and what is known of its container.
@@ -29,6 +27,7 @@ import java.util.stream.Stream;
 public record ListenerContainer(
     MethodSymbol method,
     MergedAnnotation annotation,
+    Optional<MergedAnnotation> retryableTopic,
     ClientFact consumer,
     AbstractValue factory,
     boolean configuredByBoot,
@@ -36,13 +35,6 @@ public record ListenerContainer(
     boolean complete,
     boolean plainInSources,
     boolean batches) {
-
-  Optional<MergedAnnotation> retryableTopic() {
-    return Stream.concat(
-            MergedAnnotations.on(method, SpringTypes.RETRYABLE_TOPIC).stream(),
-            MergedAnnotations.on(method.owner(), SpringTypes.RETRYABLE_TOPIC).stream())
-        .findFirst();
-  }
 
   /** Returns where the application creates the factory, unless Spring Boot does. */
   Optional<Site> ownFactory(Execution at) {

@@ -2,12 +2,15 @@ package dev.eoslint.analyzer.dialect.spring.listener;
 
 import dev.eoslint.analyzer.dialect.inject.Execution;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
+import dev.eoslint.analyzer.dialect.spring.bean.ContainerCustomizers;
+import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.dialect.spring.factory.AutoConfiguration;
 import dev.eoslint.analyzer.dialect.spring.factory.Overrides;
 import dev.eoslint.analyzer.dialect.spring.factory.ProducerFactories;
 import dev.eoslint.analyzer.dialect.spring.factory.ProducerFactoryUsage;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.spi.Engine;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.HeapObject;
@@ -16,16 +19,19 @@ import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.ListenerInCode;
+import dev.eoslint.analyzer.model.AssumedPipeline;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -48,6 +54,7 @@ public final class ContainersInCode implements LibrarySemantics {
   private final FactCollector facts;
   private final ProducerFactories producers;
   private final ListenerConsumers consumers;
+  private final ListenerContainers factories;
   private final Map<Key, Draft> drafts = new LinkedHashMap<>();
 
   /** The calls that set a listener, and what they set it on. */
@@ -75,7 +82,13 @@ public final class ContainersInCode implements LibrarySemantics {
   }
 
   public ContainersInCode(
-      ModuleContext module, AutoConfiguration boot, ProducerFactories producers) {
+      ModuleContext module,
+      SpringBeans beans,
+      AutoConfiguration boot,
+      ProducerFactories producers) {
+    this.factories =
+        new ListenerContainers(
+            beans, boot, new ContainerCustomizers(module), module.configurations(), module.facts());
     this.facts = module.facts();
     this.producers = producers;
     this.consumers = new ListenerConsumers(module, boot);
@@ -88,16 +101,26 @@ public final class ContainersInCode implements LibrarySemantics {
           allocate(SpringTypes.CONTAINER_PROPERTIES, new Draft(topicsIn(call)), call));
     } else if (call.method().equals("<init>") && CONTAINERS.contains(call.typeName())) {
       Draft draft = draftOf(call.argumentOrOpaque(1)).orElseGet(() -> new Draft(List.of()));
-      return Optional.of(create(call.typeName(), draft, call.argumentOrOpaque(0), call));
+      create(draft, call.argumentOrOpaque(0), call.site());
+      return Optional.of(allocate(call.typeName(), draft, call));
     } else if (call.method().equals("createContainer")
         && SpringTypes.declaredAs(SpringTypes.CONTAINER_FACTORY).contains(call.typeName())) {
-      Draft draft = new Draft(topicsIn(call));
-      call.receiverAttribute(ContainerSemantics.MANAGER)
-          .ifPresent(manager -> manage(draft, manager, call));
+      Execution at = Execution.of(call);
       AbstractValue factory =
-          call.receiverAttribute(ContainerSemantics.CONSUMERS).orElseGet(AbstractValue::opaque);
+          call.receiver()
+              .filter(known -> !known.references().isEmpty())
+              .or(() -> factories.onlyBootFactory(at))
+              .orElseGet(AbstractValue::opaque);
       return Optional.of(
-          create(PACKAGE + "ConcurrentMessageListenerContainer", draft, factory, call));
+          allocate(
+              PACKAGE + "ConcurrentMessageListenerContainer",
+              madeBy(factory, topicsIn(call), call.site(), at),
+              call));
+    } else if (call.arguments().size() >= 2) {
+      // A library that is given both parts makes the container, as Spring Integration's DSL does.
+      draftOf(call.argumentOrOpaque(1))
+          .filter(draft -> draft.creation.isEmpty())
+          .ifPresent(draft -> create(draft, call.argumentOrOpaque(0), call.site()));
     }
     Optional<Draft> draft = call.receiver().flatMap(this::draftOf);
     if (LISTENER_SETTERS.contains(call.method())
@@ -111,11 +134,22 @@ public final class ContainersInCode implements LibrarySemantics {
     return draft.flatMap(known -> change(known, call));
   }
 
-  private AbstractValue create(String type, Draft draft, AbstractValue factory, Invocation call) {
-    draft.creation = Optional.of(call.site());
-    draft.factory = factory.onlyObject().flatMap(facts::client);
+  private Draft madeBy(AbstractValue factory, List<Value> topics, Site site, Execution at) {
+    Draft draft = new Draft(topics);
+    factories.managerOf(factory, at).ifPresent(manager -> manage(draft, manager, at));
+    at.attribute(factory, ContainerSemantics.CONSUMER_OVERRIDES)
+        .ifPresent(map -> draft.overrides = Overrides.of(map, at.state()));
+    create(
+        draft,
+        at.attribute(factory, ContainerSemantics.CONSUMERS).orElseGet(AbstractValue::opaque),
+        site);
+    return draft;
+  }
+
+  private void create(Draft draft, AbstractValue consumerFactory, Site site) {
+    draft.creation = Optional.of(site);
+    draft.factory = consumerFactory.onlyObject().flatMap(facts::client);
     describe(draft);
-    return allocate(type, draft, call);
   }
 
   private Optional<AbstractValue> change(Draft draft, Invocation call) {
@@ -130,7 +164,7 @@ public final class ContainersInCode implements LibrarySemantics {
                   .flatMap(each -> codeOf(each, call.state()).stream())
                   .toList();
       case "setTransactionManager", "setKafkaAwareTransactionManager" ->
-          manage(draft, argument, call);
+          manage(draft, argument, Execution.of(call));
       case "setKafkaConsumerProperties" -> draft.overrides = Overrides.of(argument, call.state());
       case "getKafkaConsumerProperties" -> draft.overrides = Overrides.UNKNOWN;
       default -> {
@@ -141,9 +175,9 @@ public final class ContainersInCode implements LibrarySemantics {
     return Optional.of(AbstractValue.opaque());
   }
 
-  private void manage(Draft draft, AbstractValue manager, Invocation call) {
-    draft.transactional = SpringTypes.isKafkaAware(manager, call.state());
-    draft.producer = producers.of(manager, Execution.of(call));
+  private void manage(Draft draft, AbstractValue manager, Execution at) {
+    draft.transactional = SpringTypes.isKafkaAware(manager, at.state());
+    draft.producer = producers.of(manager, at);
     draft.producer.ifPresent(
         factory -> producers.usage(factory).add(ProducerFactoryUsage.Initiator.RECORD_LISTENER));
   }
@@ -167,12 +201,76 @@ public final class ContainersInCode implements LibrarySemantics {
     }
   }
 
+  /**
+   * Adds a container for each transactional factory whose containers are made out of view: for
+   * endpoints that code registers, or by a library. Beside annotated listeners, and without such
+   * code, a factory is just unused.
+   */
+  public void addUnseen(Engine engine) {
+    SpringBeans beans = factories.beans();
+    Optional<TypeSymbol> user =
+        Stream.of("MethodKafkaListenerEndpoint", "KafkaListenerEndpoint")
+            .flatMap(word -> beans.typesMentioning(word).stream())
+            .findFirst();
+    if (user.isEmpty() && beans.mentions("KafkaListener")) {
+      return;
+    }
+    for (SpringBeans.Bean bean : factories.ownFactories()) {
+      facts.startExecution(Optional.empty());
+      Execution at = Execution.start(bean.method().owner(), engine);
+      addUnseen(factories.boot().beanFactory().create(bean, at), bean.site(), at);
+    }
+    if (user.isPresent()) {
+      facts.startExecution(Optional.empty());
+      Execution at = Execution.start(user.get(), engine);
+      factories
+          .onlyBootFactory(at)
+          .ifPresent(factory -> addUnseen(factory, user.get().declaration().nameSite(), at));
+    }
+  }
+
+  private void addUnseen(AbstractValue factory, Site site, Execution at) {
+    Draft draft = madeBy(factory, List.of(), site, at);
+    Optional<Site> source = draft.factory.map(ClientFact::creation);
+    if (draft.transactional
+        && drafts.values().stream()
+            .noneMatch(
+                seen ->
+                    seen.transactional && seen.factory.map(ClientFact::creation).equals(source))) {
+      factory.onlyObject().ifPresent(id -> drafts.put(new Key(facts.execution(), id), draft));
+    }
+  }
+
+  /** The settings of a transactional container count even if no listener is seen to run in it. */
+  private void assumePipelines() {
+    Set<Site> shown =
+        facts.pipelines().stream()
+            .filter(pipeline -> !pipeline.transactions().isEmpty())
+            .flatMap(pipeline -> pipeline.consumer().stream())
+            .map(ClientFact::creation)
+            .collect(Collectors.toSet());
+    for (Draft draft : new LinkedHashSet<>(drafts.values())) {
+      draft
+          .consumer
+          .filter(consumer -> draft.transactional && !shown.contains(consumer.creation()))
+          .ifPresent(
+              consumer -> {
+                Site producer =
+                    draft.producer.map(ClientFact::creation).or(() -> draft.creation).orElseThrow();
+                facts.see(
+                    AssumedPipeline.class,
+                    model -> new AssumedPipeline(model.consumer(consumer), producer));
+              });
+    }
+  }
+
   /** Adds the consumers, and a gap for each listener whose container is not known. */
   public void finish() {
     drafts.values().stream()
         .distinct()
         .flatMap(draft -> draft.consumer.stream())
         .forEach(facts::addConsumer);
+    assumePipelines();
     registrations.forEach(
         (site, targets) -> {
           if (targets.stream().noneMatch(Draft::isFollowed)) {

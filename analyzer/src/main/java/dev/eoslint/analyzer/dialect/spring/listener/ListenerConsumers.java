@@ -71,7 +71,7 @@ final class ListenerConsumers {
             factory
                 .filter(own -> !boot.created(own))
                 .map(ClientFact::creation)
-                .orElse(listener.annotation().site()),
+                .orElse(listener.main().annotation().site()),
             Framework.SPRING_KAFKA,
             factory
                 .map(known -> relevantProfiles(ownProfiles(known.configs(), listener), container))
@@ -88,6 +88,11 @@ final class ListenerConsumers {
     }
     topics(listener.annotation()).stream()
         .flatMap(topic -> topicNames(topic, at))
+        .map(
+            topic ->
+                listener.retried().isPresent()
+                    ? DeadLetterHandlers.topicOf(listener, topic)
+                    : topic)
         .forEach(consumer::addTopic);
     listener.annotation().elements("topicPattern").stream()
         .map(pattern -> resolve(pattern, at))

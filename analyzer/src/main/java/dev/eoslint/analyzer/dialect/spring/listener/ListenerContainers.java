@@ -82,11 +82,7 @@ record ListenerContainers(
             listener.method().owner(), name.map(beans::named).orElseGet(List::of));
     Optional<SpringBeans.Bean> bean = chosen.or(() -> SpringBeans.unique(named));
     boolean boots =
-        named.isEmpty()
-            && !beans.xml().maySetUpContainers()
-            && name.filter(DEFAULT_FACTORY::equals).isPresent()
-            && beans.ofType(SpringTypes.declaredAs(SpringTypes.CONTAINER_FACTORY)).stream()
-                .noneMatch(other -> other.names().isEmpty());
+        named.isEmpty() && name.filter(DEFAULT_FACTORY::equals).isPresent() && knowsAllFactories();
     AbstractValue factory =
         boots
             ? bootFactory(at)
@@ -99,10 +95,7 @@ record ListenerContainers(
             boot.beanFactory(),
             at);
     boolean configured = at.attribute(factory, ContainerSemantics.BOOT).isPresent();
-    Optional<AbstractValue> manager =
-        at.attribute(factory, ContainerSemantics.MANAGER)
-            .or(() -> configured ? managerFromBoot(at) : Optional.empty())
-            .filter(value -> SpringTypes.isKafkaAware(value, at.state()));
+    Optional<AbstractValue> manager = managerOf(factory, at);
     boolean plainInSources =
         manager.isEmpty()
             && !isChangedLater(listener)
@@ -134,6 +127,31 @@ record ListenerContainers(
                         managerFix(configured))),
         plainInSources,
         boots ? bypassedSettings(at) : List.of());
+  }
+
+  /** Returns the Kafka transaction manager that a factory gives to its containers. */
+  Optional<AbstractValue> managerOf(AbstractValue factory, Execution at) {
+    return at.attribute(factory, ContainerSemantics.MANAGER)
+        .or(
+            () ->
+                at.attribute(factory, ContainerSemantics.BOOT).flatMap(any -> managerFromBoot(at)))
+        .filter(value -> SpringTypes.isKafkaAware(value, at.state()));
+  }
+
+  List<SpringBeans.Bean> ownFactories() {
+    return beans.ofType(SpringTypes.declaredAs(SpringTypes.CONTAINER_FACTORY));
+  }
+
+  /** Returns Boot's factory, if the application has no other that code could be given. */
+  Optional<AbstractValue> onlyBootFactory(Execution at) {
+    return ownFactories().isEmpty() && knowsAllFactories()
+        ? Optional.of(bootFactory(at))
+        : Optional.empty();
+  }
+
+  private boolean knowsAllFactories() {
+    return !beans.xml().maySetUpContainers()
+        && ownFactories().stream().noneMatch(other -> other.names().isEmpty());
   }
 
   /** Returns the gap of a verdict if the container is transactional on some paths only. */

@@ -23,9 +23,12 @@ import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.ShareUse;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionScope;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /** Executes the {@code @KafkaListener} methods as their containers would. */
@@ -39,6 +42,7 @@ public final class SpringListeners {
   private final Function<SpringBeans, ListenerContainers> containersAmong;
   private final ListenerConsumers consumers;
   private final List<ClientFact> created = new ArrayList<>();
+  private final Set<MethodSymbol> deadLetterHandlers = new HashSet<>();
 
   public SpringListeners(
       ModuleContext module,
@@ -99,7 +103,7 @@ public final class SpringListeners {
       Optional<SpringBeans.Bean> factory,
       Execution at,
       Interpreter interpreter) {
-    Container container = containers.container(listener, factory, at);
+    Container container = containers.container(listener.main(), factory, at);
     ClientFact consumer = consumers.of(listener, container, at);
     facts.addConsumer(consumer);
     created.add(consumer);
@@ -116,6 +120,19 @@ public final class SpringListeners {
         .ifPresent(result -> facts.addToEnclosing(result.send(), at.frame().inScope(scope)));
     if (scope instanceof PipelineFact processing && containers.isOfShareGroup(listener, at)) {
       noteShareUses(processing);
+    }
+    // Without a transaction, the handler is where a failure is meant to end, and is not judged.
+    if (container.transactional() && listener.retried().isEmpty()) {
+      for (Listener handler : new DeadLetterHandlers(beans.seenBy(listener.bean())).of(listener)) {
+        if (deadLetterHandlers.add(handler.method())) {
+          run(
+              handler,
+              containers,
+              factory,
+              calls.start(handler.method(), interpreter),
+              interpreter);
+        }
+      }
     }
   }
 
@@ -149,6 +166,7 @@ public final class SpringListeners {
     return new ListenerContainer(
         listener.method(),
         listener.annotation(),
+        listener.retryableTopic(),
         consumer,
         container.factory(),
         at.attribute(container.factory(), ContainerSemantics.BOOT).isPresent(),
