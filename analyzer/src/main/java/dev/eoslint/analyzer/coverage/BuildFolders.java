@@ -78,7 +78,7 @@ final class BuildFolders {
   }
 
   private Site lineOf(String part, SourceFile file) {
-    String text = sources.text(file).content();
+    String text = sources.text(file).withoutComments().content();
     int line =
         1
             + (int)

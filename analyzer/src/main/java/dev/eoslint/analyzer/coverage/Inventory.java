@@ -60,7 +60,7 @@ public final class Inventory {
   public static boolean mayHaveListeners(SourceTree sources) {
     return sources.mattering(FileKind.JAVA).stream()
         .filter(file -> !file.test() && !file.isInLibrary())
-        .map(file -> sources.text(file).content())
+        .map(file -> sources.text(file).withoutComments().content())
         .anyMatch(text -> EndpointTable.listenerAnnotations().anyMatch(text::contains));
   }
 

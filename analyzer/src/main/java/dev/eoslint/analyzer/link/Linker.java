@@ -56,6 +56,7 @@ import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.model.TransactionalOffsets;
 import dev.eoslint.analyzer.model.UncheckedSend;
 import dev.eoslint.analyzer.model.UnobservedSend;
+import dev.eoslint.analyzer.model.UnreadCall;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -125,7 +126,8 @@ public final class Linker {
         parts.merge(TransactionProtocol::shortLivedProducers, ShortLivedProducer::creation),
         new EvidentFacts(
             parts.merge(each -> each.evident().transactions(), EvidentTransaction::site),
-            parts.merge(each -> each.evident().topics(), TopicSource::user)));
+            parts.merge(each -> each.evident().topics(), TopicSource::user),
+            parts.merge(each -> each.evident().unreadCalls(), UnreadCall::site)));
   }
 
   private static ProtocolFaults faults(Parts<ProtocolFaults> parts) {

@@ -59,6 +59,7 @@ import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.model.TransactionalOffsets;
 import dev.eoslint.analyzer.model.UnmanagedContainer;
 import dev.eoslint.analyzer.model.UnobservedSend;
+import dev.eoslint.analyzer.model.UnreadCall;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
@@ -269,7 +270,10 @@ public final class ModelAssembly {
         facts.seen(ConcurrentTransaction.class),
         new FaultAssembly(facts, modules).faults(),
         facts.seen(ShortLivedProducer.class),
-        new EvidentFacts(facts.seen(EvidentTransaction.class), facts.seen(TopicSource.class)));
+        new EvidentFacts(
+            facts.seen(EvidentTransaction.class),
+            facts.seen(TopicSource.class),
+            facts.seen(UnreadCall.class)));
   }
 
   private ProducerCall call(ProducerCallFact seen) {

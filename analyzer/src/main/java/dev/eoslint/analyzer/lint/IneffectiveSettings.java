@@ -37,6 +37,8 @@ final class IneffectiveSettings {
     return sources.files().stream()
         .filter(file -> SpringEnvironment.reads(file.path()))
         .anyMatch(
-            file -> mentions.test(file.name()) || mentions.test(sources.text(file).content()));
+            file ->
+                mentions.test(file.name())
+                    || mentions.test(sources.text(file).withoutComments().content()));
   }
 }

@@ -5,13 +5,15 @@ import java.util.stream.Stream;
 
 /** What the syntax shows, whether or not the interpreter could follow it. */
 @Internal
-public record EvidentFacts(List<EvidentTransaction> transactions, List<TopicSource> topics) {
-  static final EvidentFacts NONE = new EvidentFacts(List.of(), List.of());
+public record EvidentFacts(
+    List<EvidentTransaction> transactions, List<TopicSource> topics, List<UnreadCall> unreadCalls) {
+  static final EvidentFacts NONE = new EvidentFacts(List.of(), List.of(), List.of());
 
   /** Copies the lists. */
   public EvidentFacts {
     transactions = List.copyOf(transactions);
     topics = List.copyOf(topics);
+    unreadCalls = List.copyOf(unreadCalls);
   }
 
   /** Returns the sources of the topics of a send, or of the consumer that is created at a site. */

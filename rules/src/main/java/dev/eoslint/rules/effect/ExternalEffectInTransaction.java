@@ -87,8 +87,8 @@ public final class ExternalEffectInTransaction implements Rule {
         ? problem
             .withWhy(
                 problem.why()
-                    + " This assumes that the transaction which the send needs is already open.")
-            .withRelated(transaction.site(), "sends in a transaction")
+                    + " This assumes that the transaction which another method begins is open here.")
+            .withRelated(transaction.site(), "needs an open transaction")
         : problem
             .withWhy(
                 problem.why() + " This assumes that the transaction is still open at the call.")

@@ -73,8 +73,10 @@ final class IdentityText {
     StringBuilder text = new StringBuilder();
     if (!unset.isEmpty()) {
       text.append(
-          "Nothing in the repository sets %s, so the default is assumed. "
-              .formatted(String.join(" or ", unset)));
+          unset.equals(List.of(Keys.TRANSACTIONAL_ID))
+              ? "This assumes that nothing replaces the id on its way to the producer. "
+              : "Nothing in the repository sets %s, so the default is assumed. "
+                  .formatted(String.join(" or ", unset)));
     }
     all.stream()
         .flatMap(each -> each.definition().stream())

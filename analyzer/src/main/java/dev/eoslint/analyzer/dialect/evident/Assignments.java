@@ -54,6 +54,28 @@ final class Assignments {
         owner);
   }
 
+  /**
+   * Returns whether another class assigns a static field, so that each program can give it a value
+   * of its own.
+   */
+  static boolean isSetFromOutside(TypeSymbol.FieldSymbol field) {
+    Variable declared = field.declaration();
+    return declared.isStatic()
+        && !declared.isFinal()
+        && field
+            .owner()
+            .possibleUsersOf(declared.name())
+            .filter(user -> !user.owner().equals(field.owner()))
+            .anyMatch(
+                user ->
+                    TreeWalk.find(Expression.Assignment.class, user.declaration())
+                        .anyMatch(
+                            change ->
+                                new Code(change.target(), user.owner())
+                                    .field()
+                                    .equals(Optional.of(field))));
+  }
+
   /** Returns what the callers of a method or constructor pass for one parameter. */
   static List<Code> ofParameter(MethodSymbol method, int index) {
     Method declared = method.declaration();

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.dialect.evident;
 import dev.eoslint.analyzer.engine.query.LocalDeclarations;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -42,20 +43,30 @@ record Code(Expression expression, TypeSymbol in) {
 
   /** Returns the method of the project that it calls. */
   Optional<MethodSymbol> callee() {
-    return callee(0);
+    return expression instanceof Expression.Call call
+        ? calleeOn(receiverOf(call, 0), call)
+        : Optional.empty();
   }
 
-  private Optional<MethodSymbol> callee(int steps) {
-    if (!(expression instanceof Expression.Call call)) {
-      return Optional.empty();
-    }
+  private Optional<JavaType> receiverOf(Expression.Call call, int steps) {
+    return call.scope().flatMap(scope -> part(scope).type(steps + 1));
+  }
+
+  private Optional<MethodSymbol> calleeOn(Optional<JavaType> receiver, Expression.Call call) {
     Stream<TypeSymbol> owners =
         call.scope().isEmpty()
             ? Stream.concat(Stream.of(in), in.outer().stream())
-            : part(call.scope().get()).type(steps + 1).flatMap(JavaType::symbol).stream();
+            : receiver.flatMap(JavaType::symbol).stream();
     return owners
         .flatMap(owner -> owner.methods(call.name(), call.arguments().size()).stream())
         .findFirst();
+  }
+
+  /** A map, a supplier or a pool hands out what its last type argument names. */
+  private static boolean takesOut(String method) {
+    return LibraryName.HOLDER_ACCESSOR.matches(method)
+        || method.startsWith("borrow")
+        || method.equals("acquire");
   }
 
   /** Returns its declared type, or the type that it names. */
@@ -72,8 +83,17 @@ record Code(Expression expression, TypeSymbol in) {
       return Optional.of(in.resolve(cast.type()));
     } else if (expression instanceof Expression.Creation creation) {
       return Optional.of(in.resolve(creation.type()));
-    } else if (expression instanceof Expression.Call) {
-      return callee(steps).map(MethodSymbol::returnType);
+    } else if (expression instanceof Expression.Call call) {
+      Optional<JavaType> receiver = receiverOf(call, steps);
+      return calleeOn(receiver, call)
+          .map(MethodSymbol::returnType)
+          .filter(result -> !result.isVariable())
+          .or(
+              () ->
+                  receiver
+                      .filter(any -> takesOut(call.name()))
+                      .flatMap(
+                          holder -> holder.arguments().stream().reduce((earlier, later) -> later)));
     }
     Variable local = local().orElse(null);
     if (local == null) {

@@ -14,6 +14,7 @@ import dev.eoslint.analyzer.facts.PipelineFact;
 import dev.eoslint.analyzer.facts.ProducerCallFact;
 import dev.eoslint.analyzer.model.AssumedPipeline;
 import dev.eoslint.analyzer.model.EvidentTransaction;
+import dev.eoslint.analyzer.model.ProducerCall;
 import dev.eoslint.analyzer.model.ProducerState;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.SourceFile;
@@ -21,7 +22,6 @@ import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,7 +47,7 @@ public final class EvidentDialect implements Dialect {
     private final List<SpanRun> runs = new ArrayList<>();
     private final List<UnrunFunction> functions = new ArrayList<>();
     private final Map<Site, StatementScope> scopes = new HashMap<>();
-    private final Set<Site> leftOpen = new HashSet<>();
+    private final ProtocolHelpers helpers = new ProtocolHelpers();
     private Predicate<MethodSymbol> isOwn = method -> false;
     private Predicate<MethodSymbol> mayRun = method -> true;
 
@@ -64,16 +64,15 @@ public final class EvidentDialect implements Dialect {
 
     @Override
     public Map<Site, StatementScope> statementScopes() {
-      Spans spans = new Spans(module.project());
-      spans.leftOpen().forEach(span -> leftOpen.add(span.opener()));
-      spans.all().forEach(span -> runs.add(new SpanRun(span, facts, this::isBegunElsewhere)));
+      List<Span> spans = new Spans(module.project(), helpers).find();
+      spans.forEach(span -> runs.add(new SpanRun(span, facts, this::isBegunElsewhere)));
       runs.forEach(run -> onStart(run.span().opener(), run::starts));
       runs.forEach(
           run ->
               run.span()
                   .statements()
                   .forEach(each -> scopes.merge(each.site(), run::around, StatementScope::or)));
-      spans.all().forEach(span -> UnrunFunction.around(span).ifPresent(functions::add));
+      spans.forEach(span -> UnrunFunction.around(span).ifPresent(functions::add));
       functions.forEach(
           function -> function.watch((site, action) -> onStart(site, state -> action.run())));
       return scopes;
@@ -90,23 +89,18 @@ public final class EvidentDialect implements Dialect {
     }
 
     private boolean isBegunElsewhere(Span span) {
-      List<Span> begun =
-          runs.stream()
-              .filter(SpanRun::isSwitchedOn)
-              .map(SpanRun::span)
-              .filter(each -> leftOpen.contains(each.opener()))
-              .toList();
+      TypeSymbol type = span.method().owner();
       if (span.kind() != Span.Kind.BESIDE_SEND) {
-        Optional<MethodSymbol> helper = new Code(span.call(), span.method().owner()).callee();
-        return begun.stream().anyMatch(each -> helper.equals(Optional.of(each.method())));
+        return helpers.beginBehind(span.call(), type).filter(this::hasRun).isPresent();
       }
+      ProducerStep use = helpers.useBehind(span.call(), type).orElseThrow();
+      Site site = use.call().site();
       List<ProducerCallFact> seen =
           facts.seen(ProducerCallFact.class).stream()
-              .filter(call -> call.site().equals(span.call().site()))
+              .filter(call -> call.site().equals(site))
               .toList();
-      Optional<TypeSymbol.FieldSymbol> field = span.syntax().fieldOf(span.call());
       boolean transactional =
-          span.sends().anyMatch(send -> send.name().equals(ProducerSyntax.SEND_OFFSETS))
+          !use.call().name().equals(ProducerCall.Kind.SEND.method())
               || seen.stream()
                   .flatMap(call -> call.producer().stream())
                   .anyMatch(producer -> !producer.identities().isEmpty());
@@ -114,12 +108,16 @@ public final class EvidentDialect implements Dialect {
       return seen.stream()
               .flatMap(call -> call.before().stream())
               .noneMatch(ProducerState.InTransaction.class::isInstance)
-          && begun.stream()
-              .anyMatch(
-                  each ->
-                      transactional
-                          || (field.isPresent()
-                              && field.equals(each.syntax().fieldOf(each.call()))));
+          && facts.plainSends().stream().noneMatch(send -> send.site().equals(site))
+          && helpers.leftOpen().stream()
+              .filter(this::hasRun)
+              .anyMatch(begin -> transactional || begin.sharesFieldWith(use));
+    }
+
+    private boolean hasRun(ProducerStep begin) {
+      return runs.stream()
+          .anyMatch(
+              run -> run.isSwitchedOn() && run.span().call().site().equals(begin.call().site()));
     }
 
     @Override
@@ -136,6 +134,18 @@ public final class EvidentDialect implements Dialect {
                           .filter(own)
                           .isPresent());
       mayRun = interpreter::mayRun;
+      // Code that knows its producer only by an interface of the project is no entry point.
+      interpreter.runRemaining(
+          runs.stream()
+              .map(run -> run.span().method())
+              .distinct()
+              .filter(
+                  method ->
+                      !interpreter.enteredMethods().contains(method)
+                          && isOwn.test(method)
+                          && !method.declaration().isPrivateHelper())
+              .toList(),
+          () -> facts.startExecution(Optional.empty()));
       functions.forEach(function -> function.runIfMissed(interpreter, facts));
     }
 

@@ -48,7 +48,17 @@ record ProducerSyntax(TypeSymbol type) {
   }
 
   boolean ends(Expression.Call call) {
-    return ENDS.contains(call.name()) || (call.name().equals("close") && isOnProducer(call));
+    return ENDS.contains(call.name())
+        || call.arguments().stream()
+            .anyMatch(
+                each ->
+                    each instanceof Expression.MethodReference passed
+                        && ENDS.contains(passed.name()))
+        || (call.name().equals("close") && isOnProducer(call));
+  }
+
+  boolean commits(Expression.Call call) {
+    return call.name().equals(ProducerCall.Kind.COMMIT.method()) && isOnProducer(call);
   }
 
   boolean sends(Expression.Call call) {
@@ -83,25 +93,17 @@ record ProducerSyntax(TypeSymbol type) {
                                         .isPresent()));
   }
 
-  /** Returns the field that holds the receiver. */
-  Optional<TypeSymbol.FieldSymbol> fieldOf(Expression.Call call) {
-    return call.scope().flatMap(scope -> new Code(scope, type).field());
-  }
-
   /** A database session has {@code beginTransaction()} too, but takes no records or offsets. */
   private boolean isOnProducer(Expression.Call call) {
     Optional<String> receiver = call.scope().flatMap(ProducerSyntax::spelling);
     return typesOfReceiver(call).anyMatch(each -> KafkaTypes.isProducer(Optional.of(each)))
         || (receiver.isPresent()
-            && new Code(call, type)
-                .callee()
-                .flatMap(method -> method.declaration().body())
-                .isEmpty()
+            && new Code(call, type).callee().isEmpty()
             && TreeWalk.find(Expression.Call.class, type.declaration())
                 .anyMatch(
                     other ->
                         other.scope().flatMap(ProducerSyntax::spelling).equals(receiver)
-                            && takesRecordOrOffsets(other)));
+                            && isOnlyOfKafka(other)));
   }
 
   private Stream<JavaType> typesOfReceiver(Expression.Call call) {
@@ -113,8 +115,9 @@ record ProducerSyntax(TypeSymbol type) {
                     declared.symbol().stream().flatMap(TypeSymbol::allSuperTypes)));
   }
 
-  private boolean takesRecordOrOffsets(Expression.Call call) {
+  private boolean isOnlyOfKafka(Expression.Call call) {
     return call.name().equals(SEND_OFFSETS)
+        || call.name().equals(ProducerCall.Kind.INITIALISE.method())
         || (call.name().equals(SEND)
             && call.arguments().stream()
                 .limit(1)

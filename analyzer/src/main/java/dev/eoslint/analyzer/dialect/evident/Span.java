@@ -21,7 +21,7 @@ record Span(
     AFTER_BEGIN,
     /** Only some ways pass the begin, or a helper makes it. */
     AFTER_POSSIBLE_BEGIN,
-    /** They send, and another method leaves a transaction open. */
+    /** They send or commit, and another method leaves a transaction open. */
     BESIDE_SEND
   }
 

@@ -99,9 +99,9 @@ final class SpanRun implements EvidentScope.Transaction {
             .flatMap(id -> state.statuses(id).stream())
             .noneMatch(
                 status ->
-                    span.kind() == Span.Kind.AFTER_BEGIN
-                        && (status instanceof InTransaction
-                            || status instanceof ProducerTypestate.Unseen));
+                    status instanceof ProducerTypestate.Unseen
+                        || (status instanceof InTransaction
+                            && span.kind() == Span.Kind.AFTER_BEGIN));
   }
 
   @Override
@@ -117,7 +117,10 @@ final class SpanRun implements EvidentScope.Transaction {
 
   @Override
   public void add(Effect effect) {
-    effects.add(effect);
+    // The send of a vendor's producer looks like the call of an unknown client.
+    if (span.sends().noneMatch(send -> send.site().equals(effect.site()))) {
+      effects.add(effect);
+    }
   }
 
   /** Returns the consumers in whose poll loops it runs without a producer that is followed. */

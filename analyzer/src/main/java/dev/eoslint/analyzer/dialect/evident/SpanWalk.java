@@ -102,6 +102,11 @@ final class SpanWalk {
   }
 
   private Optional<Start> ofBranches(Statement.If decision, Optional<Start> open) {
+    // In "if (charge()) commit(); else abort();", nothing follows the end.
+    if (TreeWalk.find(Expression.Call.class, decision)
+        .allMatch(call -> decision.condition().site().contains(call.site()) != closes.test(call))) {
+      open.ifPresent(start -> statementsAfter(start).add(decision));
+    }
     Optional<Start> one = walk(decision.whenTrue(), open);
     Optional<Start> other = decision.whenFalse().map(branch -> walk(branch, open)).orElse(open);
     if (leaves(decision.whenTrue())) {

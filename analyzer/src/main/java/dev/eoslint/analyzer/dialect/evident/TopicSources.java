@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.facts.PipelineFact;
 import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TopicSource;
@@ -81,16 +82,27 @@ final class TopicSources implements LibrarySemantics {
           if (!settled.contains(use.user())) {
             Syntax.argumentsAt(use.call(), frame)
                 .limit(1)
-                .map(topic -> WrittenValues.of(topic, frame.type(), this::underKey))
-                .flatMap(
-                    value ->
-                        value instanceof Value.OneOf choice
-                            ? choice.alternatives().stream()
-                            : Stream.of(value))
-                .filter(Value::isConstantInProcess)
-                .forEach(source -> facts.see(new TopicSource(use.user(), source)));
+                .forEach(topic -> report(use.user(), new Code(topic, frame.type())));
           }
         });
+    for (PipelineFact pipeline : facts.pipelines()) {
+      pipeline
+          .consumer()
+          .map(ClientFact::creation)
+          .filter(user -> !settled.contains(user))
+          .ifPresent(
+              user ->
+                  BeanExpressions.ofListenerAt(pipeline.entry(), module.project())
+                      .forEach(topic -> report(user, topic)));
+    }
+  }
+
+  private void report(Site user, Code topic) {
+    Value value = WrittenValues.of(topic.expression(), topic.in(), this::underKey);
+    (value instanceof Value.OneOf choice ? choice.alternatives() : List.of(value))
+        .stream()
+            .filter(Value::isConstantInProcess)
+            .forEach(source -> module.facts().see(new TopicSource(user, source)));
   }
 
   /**

@@ -3,11 +3,10 @@ package dev.eoslint.analyzer.dialect.evident;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.jdk.ExternalValues;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
-import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.MainSetting;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
@@ -20,7 +19,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
-import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -47,6 +46,7 @@ public final class WrittenValues {
       Set.of("ProducerRecord", "TopicPartition", "ArrayList", "HashSet");
 
   private final BiFunction<String, Site, Value> lookups;
+  private final Holders holders = new Holders(this::of, this::takeStep);
   private int steps;
 
   private WrittenValues(BiFunction<String, Site, Value> lookups) {
@@ -66,7 +66,7 @@ public final class WrittenValues {
 
   private Value of(Code code) {
     Expression expression = code.expression();
-    if (++steps > MOST_STEPS || expression.isNull()) {
+    if (!takeStep() || expression.isNull()) {
       return Value.unknown();
     } else if (expression instanceof Expression.Literal literal) {
       return Value.known(literal.text(), literal.site());
@@ -104,6 +104,10 @@ public final class WrittenValues {
         .orElseGet(Value::unknown);
   }
 
+  private boolean takeStep() {
+    return ++steps <= MOST_STEPS;
+  }
+
   private Value ofLocal(Variable local, TypeSymbol in) {
     MethodSymbol method =
         in.declaredMethods(each -> each.parameters().contains(local)).findFirst().orElse(null);
@@ -119,16 +123,28 @@ public final class WrittenValues {
                 .toList());
   }
 
-  /**
-   * Two objects of one class, such as the settings of an input and of an output, have fields of
-   * their own.
-   */
+  /** A bound field is its property, which a listener may name in a placeholder. */
   private Value ofField(TypeSymbol.FieldSymbol field, Code use) {
     String name = field.owner().qualifiedName() + "." + field.declaration().name();
+    Optional<String> prefix =
+        field
+            .owner()
+            .declaration()
+            .annotation("ConfigurationProperties")
+            .flatMap(
+                binding ->
+                    ConstantTexts.in(binding, field.owner(), "value", "prefix").stream()
+                        .findFirst());
+    if (Assignments.isSetFromOutside(field)) {
+      return Value.unknown();
+    } else if (prefix.isPresent() && !field.declaration().isStatic()) {
+      return source(
+          prefix.get() + "." + String.join("-", Words.of(field.declaration().name())), use);
+    }
     if (use.expression() instanceof Expression.Select select
         && select.variableName().isEmpty()
         && !field.declaration().isStatic()) {
-      return source(holderOf(use.part(select.scope())) + name, use);
+      return source(holders.of(use.part(select.scope())) + name, use);
     }
     return Assignments.ofField(field)
         .map(this::of)
@@ -139,7 +155,7 @@ public final class WrittenValues {
   private Value ofOwnCall(Expression.Call call, MethodSymbol method, Code code) {
     List<Statement.Return> exits =
         TreeWalk.find(Statement.Return.class, method.declaration()).toList();
-    String holder = call.scope().map(scope -> holderOf(code.part(scope))).orElse("");
+    String holder = call.scope().map(scope -> holders.of(code.part(scope))).orElse("");
     if (call.arguments().isEmpty()
         && exits.size() == 1
         && holder.isEmpty()
@@ -165,6 +181,10 @@ public final class WrittenValues {
       return receiver.map(this::of).orElseGet(Value::unknown);
     } else if (!arguments.isEmpty() && SAME_AS_ARGUMENT.contains(call.name())) {
       return of(arguments.get(0));
+    } else if (call.name().equals("format") && !arguments.isEmpty()) {
+      return formatted(arguments.get(0), arguments.subList(1, arguments.size()));
+    } else if (call.name().equals("formatted") && receiver.isPresent()) {
+      return formatted(receiver.get(), arguments);
     } else if (COLLECTIONS.contains(call.name())) {
       return Value.oneOf(arguments.stream().map(this::of).toList());
     } else if (arguments.size() == 2 && WITH_DEFAULT.contains(call.name())) {
@@ -181,7 +201,26 @@ public final class WrittenValues {
                     .map(JavaType::name)
                     .filter(
                         type -> !type.startsWith("java.") && !type.startsWith("org.apache.kafka."))
-                    .map(type -> resultOf(holderOf(receiver.orElseThrow()) + type, call, code)))
+                    .map(type -> resultOf(holders.of(receiver.orElseThrow()) + type, call, code)))
+        .orElseGet(Value::unknown);
+  }
+
+  private Value formatted(Code template, List<Code> arguments) {
+    return of(template)
+        .text()
+        .map(text -> text.split("%[sd]", -1))
+        .filter(pieces -> pieces.length == arguments.size() + 1)
+        .map(
+            pieces ->
+                Value.concatenation(
+                    IntStream.range(0, pieces.length)
+                        .boxed()
+                        .flatMap(
+                            index ->
+                                Stream.concat(
+                                    Stream.of(Value.known(pieces[index])),
+                                    arguments.stream().skip(index).limit(1).map(this::of)))
+                        .toList()))
         .orElseGet(Value::unknown);
   }
 
@@ -226,62 +265,6 @@ public final class WrittenValues {
     return arguments.stream().anyMatch(each -> each.hasPart(Value.Unknown.class))
         ? Value.unknown()
         : source(owner + "." + call.name() + arguments.stream().map(Value::display).toList(), code);
-  }
-
-  /**
-   * Returns what tells an object from others of its class; empty if it seems to be the only one.
-   */
-  private String holderOf(Code object) {
-    Expression expression = object.expression();
-    if (++steps > MOST_STEPS) {
-      return expression.site().toString();
-    } else if (expression instanceof Expression.Call call) {
-      return call.scope().map(scope -> holderOf(object.part(scope))).orElse("")
-          + call.name()
-          + call.arguments().stream().map(each -> of(object.part(each)).display()).toList();
-    } else if (expression instanceof Expression.Creation made) {
-      return made.arguments().stream()
-          .flatMap(each -> of(object.part(each)).text().stream())
-          .collect(Collectors.joining());
-    }
-    Optional<Variable> variable =
-        object.local().or(() -> object.field().map(TypeSymbol.FieldSymbol::declaration));
-    if (variable.isEmpty()) {
-      return expression
-          .lastName()
-          .filter(any -> expression instanceof Expression.Select)
-          .orElse("");
-    }
-    List<Code> values = valuesOf(object);
-    return values.isEmpty()
-        ? variable.filter(own -> hasSibling(own, object)).map(Variable::name).orElse("")
-        : values.stream().map(this::holderOf).distinct().sorted().collect(Collectors.joining());
-  }
-
-  private static List<Code> valuesOf(Code variable) {
-    Variable local = variable.local().orElse(null);
-    if (local == null) {
-      return variable.field().flatMap(Assignments::ofField).stream().toList();
-    }
-    return variable
-        .in()
-        .declaredMethods(each -> each.parameters().contains(local))
-        .findFirst()
-        .map(
-            method ->
-                Assignments.ofParameter(method, method.declaration().parameters().indexOf(local)))
-        .orElseGet(() -> Assignments.ofLocal(local, variable.in()).stream().toList());
-  }
-
-  private static boolean hasSibling(Variable own, Code use) {
-    TypeDeclaration type =
-        use.field().map(TypeSymbol.FieldSymbol::owner).orElse(use.in()).declaration();
-    return Stream.concat(Stream.of(type.fields()), type.methods().stream().map(Method::parameters))
-        .filter(group -> group.contains(own))
-        .flatMap(List::stream)
-        .anyMatch(
-            other ->
-                !other.name().equals(own.name()) && other.type().name().equals(own.type().name()));
   }
 
   private static Value source(String name, Code use) {

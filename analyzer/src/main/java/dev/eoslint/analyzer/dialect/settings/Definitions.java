@@ -174,7 +174,7 @@ final class Definitions {
    * value.
    */
   private Setting valued(String key, Expression value, Site site, TypeSymbol in) {
-    if (value instanceof Expression.Literal literal) {
+    if (value instanceof Expression.Literal literal && !value.isNull()) {
       return new Setting(
           key, Value.known(literal.text(), value.site()).seenAt(site), site, key, false);
     }

@@ -9,6 +9,8 @@ import dev.eoslint.analyzer.facts.PipelineFact;
 import dev.eoslint.analyzer.kafka.ClientRole;
 import dev.eoslint.analyzer.model.AssumedSettings;
 import dev.eoslint.analyzer.model.ClientConfig;
+import dev.eoslint.analyzer.model.EvidentTransaction;
+import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.UnseenInput;
@@ -16,6 +18,7 @@ import dev.eoslint.analyzer.model.Value;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The last resort where the way of a setting to its client is lost: if all {@link Definitions} of
@@ -44,18 +47,47 @@ final class KeySearch {
    */
   void assumeBeside(Set<Site> paired) {
     FactCollector facts = module.facts();
-    for (ClientFact consumer : facts.consumers()) {
+    List<ClientFact> created = facts.consumers();
+    // A consumer from a library's factory is only known by its poll.
+    Stream<ClientFact> unseen =
+        facts.pipelines().stream()
+            .filter(each -> each.hasTransaction() && each.consumer().isEmpty() && created.isEmpty())
+            .map(PipelineFact::entry)
+            .distinct()
+            .map(
+                poll ->
+                    new ClientFact(
+                        poll,
+                        Framework.KAFKA_CLIENTS,
+                        List.of(ClientConfig.unknown(ClientRole.CONSUMER))));
+    for (ClientFact consumer : Stream.concat(created.stream(), unseen).toList()) {
       if (use.users().containsKey(consumer.creation()) && !paired.contains(consumer.creation())) {
         assume(consumer, AUTO_COMMIT, "true");
         assume(consumer, ISOLATION, "read_uncommitted");
       }
     }
-    if (!facts.scopes().isEmpty()
-        && !use.producers().isEmpty()
-        && facts.producers().stream()
-            .allMatch(producer -> isLost(producer, UnusedSettings.TRANSACTIONAL_ID))) {
+    if (hasTransactionWithLostId()
+        && !restatements.hasBuilderStepFor(UnusedSettings.TRANSACTIONAL_ID)) {
       assumeId();
     }
+  }
+
+  private boolean hasTransactionWithLostId() {
+    FactCollector facts = module.facts();
+    boolean transacts =
+        !facts.scopes().isEmpty()
+            || facts.seen(EvidentTransaction.class).stream()
+                .anyMatch(each -> each.reach() == EvidentTransaction.Reach.RUN);
+    // A plain producer beside it, as for metrics, says nothing about the id.
+    return transacts
+        && facts.producers().stream()
+            .allMatch(
+                producer ->
+                    isLost(producer, UnusedSettings.TRANSACTIONAL_ID)
+                        || (producer.identities().isEmpty()
+                            && facts.scopes().stream()
+                                .flatMap(scope -> scope.producer().stream())
+                                .noneMatch(producer::isSameClient)));
   }
 
   private void assume(ClientFact consumer, String key, String byDefault) {
@@ -126,25 +158,22 @@ final class KeySearch {
                 new AssumedSettings(consumer.creation(), model.consumer(source), Optional.of(key)));
   }
 
-  /** The id is the default of a property, so its finding names that assumption and is no error. */
+  /** Code that runs shows its constant to be meant. A file may be one that nothing loads. */
   private void assumeId() {
     List<Setting> all = definitions.of(UnusedSettings.TRANSACTIONAL_ID);
-    if (keepsItsSettings()
-        && !restatements.hasBuilderStepFor(UnusedSettings.TRANSACTIONAL_ID)
-        && !module.project().mentions("setTransactionIdPrefix")
-        && all.stream().allMatch(id -> id.value().text().isPresent())) {
+    boolean filesCount = keepsItsSettings() && !use.producers().isEmpty();
+    if (all.stream().allMatch(id -> id.value().text().isPresent())) {
       all.stream()
           .filter(UnusedSettings::isTransactionalId)
           .filter(this::isStray)
+          .filter(
+              id ->
+                  filesCount
+                      || restatements.run().stream()
+                          .anyMatch(method -> method.declaration().site().contains(id.site())))
           .map(
               id ->
-                  new Setting(
-                      id.key(),
-                      new Value.External(
-                          id.spelling(), Optional.of(id.value()), id.value().origins()),
-                      id.site(),
-                      id.spelling(),
-                      false))
+                  new Setting(id.key(), LostValues.asDefault(id), id.site(), id.spelling(), false))
           .forEach(id -> module.facts().addProducer(alone(ClientRole.PRODUCER, id)));
     }
   }
@@ -189,7 +218,13 @@ final class KeySearch {
 
   /** The value may stand under a key of the application's own. A database has such a level too. */
   private boolean asksForCommittedRecords() {
-    return module.project().mentions("read_committed", "IsolationLevel.READ_COMMITTED")
+    return module
+            .project()
+            .mentions(
+                "\"read_committed\"",
+                "=read_committed",
+                ":read_committed",
+                "IsolationLevel.READ_COMMITTED")
         || new VariableSearch(module.configurations()).maybeSet("read_committed");
   }
 }

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -50,6 +51,7 @@ final class Pairing {
   void pair(List<ClientFact> described) {
     if (!use.users().isEmpty()) {
       fillIn(described);
+      fillInFromOtherRoutes();
       return;
     }
     Map<Site, ClientFact> candidates = new TreeMap<>();
@@ -93,6 +95,29 @@ final class Pairing {
         fillIn(user, preferring(this::isBesideId, preferring(Pairing::hasGroup, described)));
       } else if (open.size() == 1) {
         fillIn(user, described);
+      }
+    }
+  }
+
+  /** A constructor can be reached with all settings on one route, and its loop only on another. */
+  private void fillInFromOtherRoutes() {
+    Map<Site, List<ClientFact>> transactional =
+        facts.pipelines().stream()
+            .filter(PipelineFact::hasTransaction)
+            .flatMap(each -> each.consumer().stream())
+            .collect(Collectors.groupingBy(ClientFact::creation));
+    for (ClientFact source : facts.consumers()) {
+      List<ClientFact> readers = transactional.getOrDefault(source.creation(), List.of());
+      if (source.isComplete()
+          && !source.framework().managesClients()
+          && !readers.isEmpty()
+          && readers.stream()
+              .flatMap(each -> each.configs().stream())
+              .allMatch(config -> !config.complete() && config.unseen().isEmpty())) {
+        filled.add(source.creation());
+        facts.see(
+            AssumedSettings.class,
+            model -> new AssumedSettings(source.creation(), model.consumer(source)));
       }
     }
   }

@@ -186,7 +186,10 @@ record ConsumerItems(KafkaApplication application, MainFindings findings) {
           info.site(), info.message() + " That profile is taken for development.");
     }
     return part == Part.READER
-        ? MainFindings.undecided(info, items)
+        ? items.notChecked(
+            info.site(),
+            info.message(),
+            "Give the consumer isolation.level=read_committed, which changes nothing on topics without transactions.")
         : items.notApplicable(info.site(), MainFindings.explanationOf(info));
   }
 

@@ -6,7 +6,6 @@ import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.MainSetting;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.Provenance;
-import dev.eoslint.analyzer.model.SettingResolver;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionalIdentity;
 import dev.eoslint.analyzer.model.Value;
@@ -29,7 +28,14 @@ record IdItems(KafkaApplication application, MainFindings findings) {
 
   private Stream<CheckedItem> of(TransactionalIdentity id, Producer producer) {
     Site site = id.site();
-    Finding finding = findings.about(MainCheck.TRANSACTIONAL_ID, site).orElse(null);
+    Finding finding =
+        findings
+            .about(MainCheck.TRANSACTIONAL_ID, site)
+            .filter(
+                each ->
+                    each.site().equals(site)
+                        || Provenance.isSameInEveryInstance(id, producer.module(), application))
+            .orElse(null);
     if (finding != null) {
       return MainFindings.itemOf(finding, Items.IDS, info -> ofInfo(info, id, producer));
     } else if (id.value().textByDefault().filter(String::isBlank).isPresent()) {
@@ -65,9 +71,8 @@ record IdItems(KafkaApplication application, MainFindings findings) {
         producer.configs().stream()
             .filter(
                 config ->
-                    SettingResolver.possible(config, KEY)
-                        .filter(setting -> setting.site().equals(id.site()))
-                        .isPresent())
+                    config.settings().stream()
+                        .anyMatch(setting -> setting.site().equals(id.site())))
             .toList();
     if (!withId.isEmpty()
         && withId.stream().allMatch(config -> Environments.isLocal(producer, config, KEY))) {

@@ -11,18 +11,26 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The findings of the four checks, by the places that they speak of. */
 final class MainFindings {
   private final Map<Place, List<Finding>> byOwnPlace = new LinkedHashMap<>();
   private final Map<Place, List<Finding>> byRelatedPlace = new HashMap<>();
+  private final Set<Site> ofAnyRule;
 
   record Place(MainCheck check, Site site) {}
 
   MainFindings(List<Finding> findings) {
+    this.ofAnyRule =
+        findings.stream()
+            .filter(MainFindings::fails)
+            .map(Finding::site)
+            .collect(Collectors.toSet());
     findings.stream()
         .sorted()
         .forEach(
@@ -56,6 +64,11 @@ final class MainFindings {
                 new Items(each.getKey().check())
                     .failed(
                         each.getKey().site(), each.getValue().stream().filter(counts).toList()));
+  }
+
+  /** Returns whether a rule of any kind has a warning or error at a place. */
+  boolean hasAnyAt(Site site) {
+    return ofAnyRule.contains(site);
   }
 
   /** Returns the most severe finding at a place, or else the most severe one that points to it. */

@@ -33,6 +33,10 @@ final class UnfollowedItems {
       Pattern.compile(
           "(?i:transactional[.-]id|transaction(?:al)?[._-]?id[._-]?prefix)\\b|TRANSACTIONAL_ID_CONFIG|\\b(?:initTransactions|sendOffsetsToTransaction|new KafkaTransactionManager)\\b|(?i:exactly_once_v2)");
 
+  /** Spares most files the slower pattern. */
+  private static final List<String> WORD_STEMS =
+      List.of("ransaction", "TRANSACTION", "exactly_once", "EXACTLY_ONCE");
+
   private static final Set<FileKind> CODE = Set.of(FileKind.JAVA, FileKind.OTHER_JVM_SOURCE);
 
   private final ReadApplication read;
@@ -93,8 +97,9 @@ final class UnfollowedItems {
         .filter(file -> file.matters() && !file.test() && !file.isInLibrary())
         .filter(file -> CODE.contains(file.kind()) || file.path().contains("src/main/resources/"))
         .filter(file -> !withId.contains(modules.owning(file.path())))
+        .filter(file -> WORD_STEMS.stream().anyMatch(sources.text(file).content()::contains))
         .sorted(Comparator.comparing((SourceFile file) -> CODE.contains(file.kind())))
-        .flatMap(file -> firstMention(sources.text(file)).stream())
+        .flatMap(file -> firstMention(sources.text(file).withoutComments()).stream())
         .forEach(
             site ->
                 first.putIfAbsent(
@@ -102,13 +107,17 @@ final class UnfollowedItems {
                     Items.IDS.notChecked(
                         site,
                         "This asks for Kafka transactions, but no producer is seen to get a transactional id.",
-                        Items.NAME_FILE)));
+                        Items.SUPPRESS)));
     Stream.concat(
             read.application().transactions().stream()
                 .filter(
                     each ->
                         each.kind() != TransactionScope.Kind.SOURCE_CONNECTOR
                             && each.kind() != TransactionScope.Kind.CHECKPOINTED_SINK)
+                .filter(
+                    each ->
+                        each.producer().stream()
+                            .allMatch(producer -> producer.identities().isEmpty()))
                 .map(TransactionScope::begin),
             read.application().protocol().evident().transactions().stream()
                 .filter(each -> each.reach() == EvidentTransaction.Reach.RUN)
@@ -121,7 +130,7 @@ final class UnfollowedItems {
                     Items.IDS.notChecked(
                         begin,
                         "The transactional id of this transaction's producer was not found.",
-                        Items.NAME_FILE)));
+                        Items.SUPPRESS)));
     return first.values().stream();
   }
 
@@ -143,8 +152,10 @@ final class UnfollowedItems {
               .map(listener -> Items.EFFECTS.setAside(listener.site(), gap.reason()));
       case UNREACHED_CODE ->
           listenersIn(gap.site()).limit(1).map(any -> Items.EFFECTS.notChecked(gap));
-      case UNRESOLVED_FACTORY,
-          UNSUPPORTED_FRAMEWORK,
+      case UNRESOLVED_FACTORY ->
+          Stream.of(MainCheck.AUTO_COMMIT, MainCheck.ISOLATION_LEVEL, MainCheck.EFFECTS)
+              .map(check -> new Items(check).notChecked(gap));
+      case UNSUPPORTED_FRAMEWORK,
           UNSUPPORTED_LANGUAGE,
           UNREADABLE_FILE,
           INTERNAL_ERROR,

@@ -116,6 +116,7 @@ public record FlowSemantics(
           .ifPresent(what -> trace.add(what, call.site(), call.frame()));
       HandedCode.hookOf(call).ifPresent(what -> trace.add(what, call.site(), call.frame()));
     }
+    new UnreadCalls(unseen, commands).of(call).ifPresent(facts::see);
     if (unseen.writesDatabase(call)) {
       trace.add(Basic.DATABASE_WRITE, call.site(), call.arguments(), call.state(), call.frame());
     }

@@ -95,7 +95,7 @@ public record FactorySemantics(
       return;
     }
     creation.frame().self().onlyObject().ifPresent(self -> facts.attach(self, fact));
-    new FactorySubclass(type).applyTo(fact);
+    new FactorySubclass(type, configurations).applyTo(fact);
   }
 
   private ClientFact fact(ClientRole role, Invocation invocation) {

@@ -1,0 +1,119 @@
+package dev.eoslint.analyzer.dialect.evident;
+
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Statement;
+import dev.eoslint.analyzer.ir.TreeWalk;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The methods of the project that stand for one step of a transaction, as those of a wrapper do.
+ */
+final class ProtocolHelpers {
+  private static final int MOST_DEPTH = 3;
+
+  private final Map<MethodSymbol, ProducerStep> openers = new LinkedHashMap<>();
+  private final Map<MethodSymbol, ProducerStep> closers = new LinkedHashMap<>();
+  private final Map<MethodSymbol, ProducerStep> senders = new LinkedHashMap<>();
+
+  /** Adds those of {@code methods} that leave a transaction open, and those that only end one. */
+  void addEnds(List<MethodSymbol> methods) {
+    for (int depth = 0; depth < MOST_DEPTH; depth++) {
+      methods.forEach(this::classify);
+    }
+  }
+
+  private void classify(MethodSymbol method) {
+    TypeSymbol type = method.owner();
+    Optional<ProducerStep> begin =
+        callsOf(method).flatMap(call -> beginBehind(call, type).stream()).findFirst();
+    Optional<ProducerStep> end =
+        callsOf(method)
+            .flatMap(
+                call -> endBehind(call, type).filter(any -> !isInHandler(call, method)).stream())
+            .findFirst();
+    openers.remove(method);
+    closers.remove(method);
+    begin.filter(any -> end.isEmpty()).ifPresent(step -> openers.put(method, step));
+    end.filter(any -> begin.isEmpty()).ifPresent(step -> closers.put(method, step));
+  }
+
+  /** Adds those that send and begin nothing. Code further out is no longer beside the send. */
+  void addSenders(List<MethodSymbol> methods) {
+    methods.stream()
+        .filter(
+            method -> callsOf(method).allMatch(call -> beginBehind(call, method.owner()).isEmpty()))
+        .forEach(
+            method ->
+                callsOf(method)
+                    .filter(new ProducerSyntax(method.owner())::sends)
+                    .findFirst()
+                    .ifPresent(
+                        send -> senders.put(method, new ProducerStep(send, method.owner()))));
+  }
+
+  /** Returns the begins whose methods return with the transaction open. */
+  Collection<ProducerStep> leftOpen() {
+    return openers.values();
+  }
+
+  /** Returns the methods that may begin or send through a helper. */
+  Stream<MethodSymbol> users() {
+    return Stream.concat(openers.keySet().stream(), senders.keySet().stream())
+        .flatMap(helper -> helper.owner().possibleUsersOf(helper.declaration().name()));
+  }
+
+  Optional<ProducerStep> beginBehind(Expression.Call call, TypeSymbol in) {
+    return behind(call, in, new ProducerSyntax(in)::begins, openers);
+  }
+
+  Optional<ProducerStep> endBehind(Expression.Call call, TypeSymbol in) {
+    return behind(call, in, new ProducerSyntax(in)::ends, closers);
+  }
+
+  /** Returns the send or commit that a call makes, either of which needs an open transaction. */
+  Optional<ProducerStep> useBehind(Expression.Call call, TypeSymbol in) {
+    ProducerSyntax syntax = new ProducerSyntax(in);
+    return behind(call, in, each -> syntax.sends(each) || syntax.commits(each), senders);
+  }
+
+  private static Optional<ProducerStep> behind(
+      Expression.Call call,
+      TypeSymbol in,
+      Predicate<Expression.Call> direct,
+      Map<MethodSymbol, ProducerStep> helpers) {
+    if (direct.test(call)) {
+      return Optional.of(new ProducerStep(call, in));
+    }
+    return helpers.entrySet().stream()
+        .filter(
+            each ->
+                each.getKey().declaration().name().equals(call.name())
+                    && each.getKey().declaration().accepts(call.arguments().size()))
+        .filter(
+            each ->
+                new Code(call, in)
+                    .callee()
+                    .filter(callee -> each.getKey().owner().lineage().contains(callee.owner()))
+                    .isPresent())
+        .map(Map.Entry::getValue)
+        .findFirst();
+  }
+
+  private static boolean isInHandler(Expression.Call call, MethodSymbol method) {
+    return TreeWalk.find(Statement.Try.class, method.declaration())
+        .flatMap(attempt -> attempt.handlers().stream())
+        .anyMatch(handler -> handler.body().site().contains(call.site()));
+  }
+
+  private static Stream<Expression.Call> callsOf(MethodSymbol method) {
+    return TreeWalk.find(Expression.Call.class, method.declaration());
+  }
+}
