@@ -2,15 +2,17 @@ package dev.eoslint.benchmarks.plant;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.eoslint.benchmarks.report.Place;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Grades the plants of one repository by the gate's JSON report. */
-record Grader(JsonNode report, List<Plant> plants) {
+record Grader(JsonNode report, Path copy, List<Plant> plants) {
 
-  Grade grade(Plant plant) {
+  Grade grade(Plant plant) throws IOException {
     if (report
         .path("findings")
         .valueStream()
@@ -21,13 +23,22 @@ record Grader(JsonNode report, List<Plant> plants) {
         .anyMatch(place -> shows(place.path("location"), plant))) {
       return Grade.FAILS;
     }
+    List<Integer> annotations =
+        plant.kind() == Kind.POST_IN_LISTENER
+            ? PostSites.annotationLines(Source.read(copy, plant.file()), plant.line())
+            : List.of();
     return rows(plant)
-            .filter(row -> row.path("outcome").asText().equals("not-checked"))
+            .filter(
+                row ->
+                    row.path("outcome").asText().equals("not-checked")
+                        || row.path("setAside").asBoolean())
             .map(row -> row.path("location"))
             .anyMatch(
                 location ->
                     plant.kind().isPost()
                         ? distance(location, plant) == 0
+                            || (location.path("path").asText().equals(plant.file())
+                                && annotations.contains(location.path("startLine").asInt()))
                         : isInScope(location, plant))
         ? Grade.NAMED
         : Grade.SILENT;

@@ -113,7 +113,8 @@ public final class PlantCommand {
     for (Map.Entry<String, List<Plant>> repository : plantsIn(copies).entrySet()) {
       try {
         JsonNode report = mapper.readTree(reportOf(repository.getKey(), reports).toFile());
-        count(new Grader(report, repository.getValue()), exclusions, tally);
+        Path copy = Checkout.in(copies, repository.getKey()).root();
+        count(new Grader(report, copy, repository.getValue()), exclusions, tally);
       } catch (IOException failed) {
         exitCode = leaveOut(repository.getKey(), String.valueOf(failed.getMessage()));
       }
@@ -122,7 +123,7 @@ public final class PlantCommand {
     return exitCode;
   }
 
-  private static void count(Grader grader, List<Row> exclusions, Tally tally) {
+  private static void count(Grader grader, List<Row> exclusions, Tally tally) throws IOException {
     for (Plant plant : grader.plants()) {
       Grade grade = grader.grade(plant);
       boolean excluded = exclusions.stream().anyMatch(plant::isListedBy);

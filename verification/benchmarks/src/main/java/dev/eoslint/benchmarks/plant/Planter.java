@@ -1,8 +1,6 @@
 package dev.eoslint.benchmarks.plant;
 
-import com.github.javaparser.JavaParser;
 import com.github.javaparser.ParseResult;
-import com.github.javaparser.ParserConfiguration;
 import com.github.javaparser.ast.CompilationUnit;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,11 +29,6 @@ final class Planter {
       Pattern.compile("new [\\w.]*DefaultKafkaConsumerFactory");
   private static final Pattern BOOT_SETTINGS = Pattern.compile("buildConsumerProperties");
 
-  private final JavaParser parser =
-      new JavaParser(
-          new ParserConfiguration()
-              .setLanguageLevel(ParserConfiguration.LanguageLevel.BLEEDING_EDGE)
-              .setAttributeComments(false));
   private final String repository;
   private final Path copy;
   private final boolean switched;
@@ -105,7 +98,7 @@ final class Planter {
   }
 
   private List<Site> sitesInCode(Source source) {
-    ParseResult<CompilationUnit> parsed = parser.parse(source.text());
+    ParseResult<CompilationUnit> parsed = source.parse();
     if (!parsed.isSuccessful()) {
       System.err.println(
           "warning: " + copy.resolve(source.file()) + " cannot be parsed, and stays as it is.");

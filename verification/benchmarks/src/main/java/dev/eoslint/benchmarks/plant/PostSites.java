@@ -49,6 +49,23 @@ final class PostSites {
     return sites;
   }
 
+  /**
+   * Returns the first line of each listener annotation of the method whose body opens on a line.
+   */
+  static List<Integer> annotationLines(Source source, int bodyLine) {
+    return source.parse().getResult().stream()
+        .flatMap(unit -> unit.findAll(MethodDeclaration.class).stream())
+        .filter(method -> method.getBody().filter(body -> lineOf(body) == bodyLine).isPresent())
+        .flatMap(method -> method.getAnnotations().stream())
+        .filter(each -> LISTENERS.contains(each.getName().getIdentifier()))
+        .map(PostSites::lineOf)
+        .toList();
+  }
+
+  private static int lineOf(Node node) {
+    return node.getBegin().orElseThrow().line;
+  }
+
   private static boolean listens(Source source, MethodDeclaration method) {
     return method.getAnnotations().stream()
             .anyMatch(each -> LISTENERS.contains(each.getName().getIdentifier()))

@@ -1,6 +1,10 @@
 package dev.eoslint.benchmarks.plant;
 
+import com.github.javaparser.JavaParser;
+import com.github.javaparser.ParseResult;
+import com.github.javaparser.ParserConfiguration;
 import com.github.javaparser.Position;
+import com.github.javaparser.ast.CompilationUnit;
 import com.github.javaparser.ast.Node;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -21,6 +25,14 @@ record Source(String file, String text) {
 
   boolean isJava() {
     return file.endsWith(".java");
+  }
+
+  ParseResult<CompilationUnit> parse() {
+    return new JavaParser(
+            new ParserConfiguration()
+                .setLanguageLevel(ParserConfiguration.LanguageLevel.BLEEDING_EDGE)
+                .setAttributeComments(false))
+        .parse(text);
   }
 
   boolean has(Pattern pattern) {
