@@ -11,6 +11,7 @@ import dev.eoslint.analyzer.model.AssumedSettings;
 import dev.eoslint.analyzer.model.CallbackCall;
 import dev.eoslint.analyzer.model.CheckpointedJob;
 import dev.eoslint.analyzer.model.ConcurrentTransaction;
+import dev.eoslint.analyzer.model.ConstantId;
 import dev.eoslint.analyzer.model.Consumer;
 import dev.eoslint.analyzer.model.ConsumerCommit;
 import dev.eoslint.analyzer.model.ConsumerLoop;
@@ -127,7 +128,8 @@ public final class Linker {
         new EvidentFacts(
             parts.merge(each -> each.evident().transactions(), EvidentTransaction::site),
             parts.merge(each -> each.evident().topics(), TopicSource::user),
-            parts.merge(each -> each.evident().unreadCalls(), UnreadCall::site)));
+            parts.merge(each -> each.evident().unreadCalls(), UnreadCall::site),
+            parts.merge(each -> each.evident().constantIds(), ConstantId::site)));
   }
 
   private static ProtocolFaults faults(Parts<ProtocolFaults> parts) {

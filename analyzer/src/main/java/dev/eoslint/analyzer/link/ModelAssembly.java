@@ -22,6 +22,7 @@ import dev.eoslint.analyzer.model.AssumedSettings;
 import dev.eoslint.analyzer.model.CheckpointedJob;
 import dev.eoslint.analyzer.model.CollectedBatch;
 import dev.eoslint.analyzer.model.ConcurrentTransaction;
+import dev.eoslint.analyzer.model.ConstantId;
 import dev.eoslint.analyzer.model.Consumer;
 import dev.eoslint.analyzer.model.ConsumerCommit;
 import dev.eoslint.analyzer.model.ConsumerLoop;
@@ -273,7 +274,8 @@ public final class ModelAssembly {
         new EvidentFacts(
             facts.seen(EvidentTransaction.class),
             facts.seen(TopicSource.class),
-            facts.seen(UnreadCall.class)));
+            facts.seen(UnreadCall.class),
+            facts.seen(ConstantId.class)));
   }
 
   private ProducerCall call(ProducerCallFact seen) {

@@ -6,14 +6,18 @@ import java.util.stream.Stream;
 /** What the syntax shows, whether or not the interpreter could follow it. */
 @Internal
 public record EvidentFacts(
-    List<EvidentTransaction> transactions, List<TopicSource> topics, List<UnreadCall> unreadCalls) {
-  static final EvidentFacts NONE = new EvidentFacts(List.of(), List.of(), List.of());
+    List<EvidentTransaction> transactions,
+    List<TopicSource> topics,
+    List<UnreadCall> unreadCalls,
+    List<ConstantId> constantIds) {
+  static final EvidentFacts NONE = new EvidentFacts(List.of(), List.of(), List.of(), List.of());
 
   /** Copies the lists. */
   public EvidentFacts {
     transactions = List.copyOf(transactions);
     topics = List.copyOf(topics);
     unreadCalls = List.copyOf(unreadCalls);
+    constantIds = List.copyOf(constantIds);
   }
 
   /** Returns the sources of the topics of a send, or of the consumer that is created at a site. */

@@ -6,6 +6,7 @@ import java.util.List;
  * A Kafka transaction that the syntax shows. It supports no error and no verdict.
  *
  * @param site its begin, or the send that needs it
+ * @param leftOpen whether its method leaves the commit to another
  * @param code its statements
  * @param effects those that are in no {@link TransactionScope}, as the producer was not followed
  */
@@ -13,6 +14,7 @@ import java.util.List;
 public record EvidentTransaction(
     Site site,
     boolean bySend,
+    boolean leftOpen,
     Reach reach,
     List<Site> code,
     List<Site> sends,

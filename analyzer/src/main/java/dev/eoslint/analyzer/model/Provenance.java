@@ -14,6 +14,11 @@ import java.util.stream.Stream;
  */
 @Internal
 public final class Provenance {
+  /**
+   * The part that Spring Kafka 2 appends to a prefix, but only in the transactions of listeners.
+   */
+  public static final String PER_PARTITION = "group.topic.partition";
+
   private Provenance() {}
 
   /** Returns whether code makes {@code value} of constants and common parts, and of no variable. */

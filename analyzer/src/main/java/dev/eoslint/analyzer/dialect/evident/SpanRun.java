@@ -129,7 +129,8 @@ final class SpanRun implements EvidentScope.Transaction {
   }
 
   /** Takes why it does not run, for the case that it was not reached. */
-  Optional<EvidentTransaction> result(Supplier<EvidentTransaction.Reach> unreached) {
+  Optional<EvidentTransaction> result(
+      boolean leftOpen, Supplier<EvidentTransaction.Reach> unreached) {
     boolean needed = lost && stands();
     if (span.kind() != Span.Kind.AFTER_BEGIN && !needed) {
       return Optional.empty();
@@ -140,6 +141,7 @@ final class SpanRun implements EvidentScope.Transaction {
         new EvidentTransaction(
             span.call().site(),
             span.kind() == Span.Kind.BESIDE_SEND,
+            leftOpen,
             execution < 0 ? unreached.get() : reach,
             span.statements().stream().map(Statement::site).toList(),
             span.sends().filter(any -> needed).map(Expression::site).toList(),

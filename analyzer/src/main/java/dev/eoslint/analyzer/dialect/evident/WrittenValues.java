@@ -192,11 +192,16 @@ public final class WrittenValues {
     } else if (arguments.size() == 1 && call.name().equals("orElse") && receiver.isPresent()) {
       return withDefault(of(receiver.get()), arguments.get(0));
     }
-    // The getters of records and of the JDK's objects return data, not settings.
+    // The getters of a library's objects return data, such as the id of a table, unless they are
+    // for a topic's name.
     return lookup(call, code)
         .or(
             () ->
                 receiver
+                    .filter(
+                        any ->
+                            Words.of(call.name()).stream()
+                                .anyMatch(word -> word.startsWith("topic")))
                     .flatMap(Code::type)
                     .map(JavaType::name)
                     .filter(

@@ -59,6 +59,15 @@ final class Definitions {
     return known.computeIfAbsent(key, this::collect);
   }
 
+  Stream<Site> constantIdsInCode() {
+    return inCode(UnusedSettings.TRANSACTIONAL_ID)
+        .filter(
+            id ->
+                id.site().isInCode()
+                    && id.value().text().filter(text -> !text.isBlank()).isPresent())
+        .map(Setting::site);
+  }
+
   private List<Setting> collect(String key) {
     List<Setting> all =
         Stream.concat(inFiles(key), inCode(key))

@@ -11,6 +11,7 @@ import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.kafka.ClientRole;
 import dev.eoslint.analyzer.model.ClientConfig;
+import dev.eoslint.analyzer.model.ConstantId;
 import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.project.AnalysisUnit;
@@ -89,6 +90,7 @@ public final class SettingsDialect implements Dialect {
       FactCollector facts = module.facts();
       Definitions definitions = new Definitions(module);
       facts.sightings().forEach(new LostValues(definitions)::assumeIn);
+      definitions.constantIdsInCode().map(ConstantId::new).forEach(facts::see);
       ClientUse use = ClientUse.of(facts);
       List<UnusedSettings> unused =
           new ArrayList<>(withoutReplacedDefaults(layers.combine(maps, use.origins())));

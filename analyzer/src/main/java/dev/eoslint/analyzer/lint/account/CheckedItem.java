@@ -11,8 +11,8 @@ import java.util.function.UnaryOperator;
  *
  * @param reason a sentence with the fact behind the outcome, or with what is not known
  * @param step a sentence on what settles an item that was not checked; else empty
- * @param setAside whether the code is switched off or taken for development, which a user should
- *     see
+ * @param setAside whether the code is switched off, taken for development or excused, which a user
+ *     should see
  * @param findings those that make it fail, before any is suppressed, folded or accepted
  */
 public record CheckedItem(

@@ -49,7 +49,10 @@ record ConsumerItems(KafkaApplication application, MainFindings findings) {
         .forEach(each -> parts.putIfAbsent(each.consumer(), Part.IN_ASSUMED_PIPELINE));
     Set<Site> placed = parts.keySet().stream().map(Consumer::creation).collect(Collectors.toSet());
     List<Value> written =
-        new TransactionalWrites(application).all().stream().map(Action.Send::topic).toList();
+        Stream.concat(
+                new TransactionalWrites(application).all().stream().map(Action.Send::topic),
+                StreamsItems.outputsOf(application))
+            .toList();
     Set<Optional<String>> names = written.stream().map(Value::text).collect(Collectors.toSet());
     Stream.concat(
             application.consumers().stream(),
@@ -190,7 +193,7 @@ record ConsumerItems(KafkaApplication application, MainFindings findings) {
             info.site(),
             info.message(),
             "Give the consumer isolation.level=read_committed, which changes nothing on topics without transactions.")
-        : items.notApplicable(info.site(), MainFindings.explanationOf(info));
+        : items.setAside(info.site(), MainFindings.explanationOf(info));
   }
 
   private static String conditionOf(Candidate candidate) {

@@ -1,16 +1,11 @@
 package dev.eoslint.analyzer.lint.account;
 
-import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.EvidentTransaction;
-import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Site;
-import dev.eoslint.analyzer.model.TransactionEnd;
-import dev.eoslint.analyzer.model.TransactionScope;
-import dev.eoslint.analyzer.model.TransactionalWrites;
 import dev.eoslint.analyzer.model.UnreadCall;
 import dev.eoslint.analyzer.rule.Finding;
 import java.util.ArrayList;
@@ -61,8 +56,7 @@ record EffectItems(KafkaApplication application, MainFindings findings) {
     notRun.forEach(item -> byBegin.remove(item.site(), List.of()));
     return Stream.of(
             notRun.stream(),
-            ofUnfinished(),
-            ofSendsWithoutTransaction(),
+            new PartialTransactions(application, findings).all(),
             byBegin.entrySet().stream().flatMap(each -> of(each.getKey(), each.getValue())),
             ofUnreadCalls(
                 byBegin.values().stream().flatMap(List::stream).map(Effect::site).toList()))
@@ -77,58 +71,6 @@ record EffectItems(KafkaApplication application, MainFindings findings) {
             Items.EFFECTS.passed(
                 begin, "No call that was followed in this transaction changes another system."))
         : writes.stream().flatMap(this::of);
-  }
-
-  /** A begin in one callback and a commit in another leave open what runs in between. */
-  private Stream<CheckedItem> ofUnfinished() {
-    Set<Site> begins =
-        application.transactions().stream()
-            .map(TransactionScope::begin)
-            .collect(Collectors.toSet());
-    Set<Site> committed =
-        application.transactions().stream()
-            .filter(each -> !each.ends(TransactionEnd.Outcome.COMMITTED).isEmpty())
-            .map(TransactionScope::begin)
-            .collect(Collectors.toSet());
-    boolean continued =
-        application.protocol().evident().transactions().stream()
-            .anyMatch(
-                each ->
-                    each.reach() == EvidentTransaction.Reach.RUN && !begins.contains(each.site()));
-    return application.transactions().stream()
-        .filter(
-            each -> !continued && each.completedElsewhere() && !committed.contains(each.begin()))
-        .map(
-            each ->
-                Items.EFFECTS.notChecked(
-                    each.begin(),
-                    "Another method commits this transaction, and it is not known what runs until then.",
-                    Items.SUPPRESS));
-  }
-
-  /** A transactional producer can only send in a transaction, which an unseen caller may begin. */
-  private Stream<CheckedItem> ofSendsWithoutTransaction() {
-    TransactionalWrites writes = new TransactionalWrites(application);
-    Set<Site> placed =
-        Stream.concat(
-                application.transactions().stream()
-                    .flatMap(each -> each.actions().stream())
-                    .map(Action::site),
-                application.protocol().evident().transactions().stream()
-                    .flatMap(each -> each.sends().stream()))
-            .collect(Collectors.toSet());
-    return application.flows().stream()
-        .filter(flow -> flow.origin().kind() != Flow.Kind.TOPOLOGY)
-        .flatMap(flow -> flow.outputs().stream())
-        .filter(writes::includes)
-        .map(Flow.Output::site)
-        .filter(send -> !placed.contains(send) && !findings.hasAnyAt(send))
-        .map(
-            send ->
-                Items.EFFECTS.notChecked(
-                    send,
-                    "The transaction of this send was not found, so the calls beside it were not checked.",
-                    Items.SUPPRESS));
   }
 
   private static CheckedItem ofUnreached(EvidentTransaction transaction) {

@@ -90,7 +90,7 @@ record IdItems(KafkaApplication application, MainFindings findings) {
         : MainFindings.undecided(info, Items.IDS);
   }
 
-  private static Stream<String> uniqueParts(Value value) {
+  static Stream<String> uniqueParts(Value value) {
     if (value instanceof Value.Composite composite) {
       return composite.parts().stream().flatMap(IdItems::uniqueParts);
     } else if (value instanceof Value.OneOf choice) {

@@ -1,11 +1,18 @@
 package dev.eoslint.analyzer.lint.account;
 
+import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.MainSetting;
+import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.SettingResolver;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.StreamsApplication;
+import dev.eoslint.analyzer.model.TopologyOutput;
+import dev.eoslint.analyzer.model.Value;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Accounts for the applications of Kafka Streams that ask for exactly-once. */
@@ -13,16 +20,30 @@ record StreamsItems(KafkaApplication application, EffectItems effects) {
 
   Stream<CheckedItem> all() {
     return application.streams().applications().stream()
-        .flatMap(
-            streams ->
-                SettingResolver.possible(streams, "processing.guarantee")
-                    .filter(
-                        setting ->
-                            SettingResolver.textOf(setting)
-                                .filter(text -> text.startsWith("exactly_once"))
-                                .isPresent())
-                    .limit(1)
-                    .flatMap(setting -> of(streams, setting.site())));
+        .flatMap(streams -> guaranteeOf(streams).stream().flatMap(site -> of(streams, site)));
+  }
+
+  /** Returns the topics that such an application may write. */
+  static Stream<Value> outputsOf(KafkaApplication application) {
+    Set<ApplicationModule> modules =
+        application.streams().applications().stream()
+            .filter(each -> guaranteeOf(each).isPresent())
+            .map(StreamsApplication::module)
+            .collect(Collectors.toSet());
+    return application.streams().outputs().stream()
+        .filter(each -> modules.contains(each.module()))
+        .map(TopologyOutput::topic);
+  }
+
+  private static Optional<Site> guaranteeOf(StreamsApplication streams) {
+    return SettingResolver.possible(streams, "processing.guarantee")
+        .filter(
+            setting ->
+                SettingResolver.textOf(setting)
+                    .filter(text -> text.startsWith("exactly_once"))
+                    .isPresent())
+        .map(Setting::site)
+        .findFirst();
   }
 
   private Stream<CheckedItem> of(StreamsApplication streams, Site guarantee) {

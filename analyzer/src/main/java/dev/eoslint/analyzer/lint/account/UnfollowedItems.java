@@ -4,41 +4,19 @@ import dev.eoslint.analyzer.analysis.ReadApplication;
 import dev.eoslint.analyzer.coverage.Endpoint;
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.CoverageGap;
-import dev.eoslint.analyzer.model.EvidentTransaction;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.Site;
-import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.project.Modules;
-import dev.eoslint.analyzer.source.FileKind;
-import dev.eoslint.analyzer.source.SourceFile;
-import dev.eoslint.analyzer.source.SourceText;
-import dev.eoslint.analyzer.source.SourceTree;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Pattern;
-import java.util.stream.IntStream;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Accounts for the transactional code and settings that the syntax shows and the model lacks. */
 final class UnfollowedItems {
-  /** A mere {@code transactionId} is most often that of a payment. */
-  private static final Pattern ASKS_FOR_TRANSACTIONS =
-      Pattern.compile(
-          "(?i:transactional[.-]id|transaction(?:al)?[._-]?id[._-]?prefix)\\b|TRANSACTIONAL_ID_CONFIG|\\b(?:initTransactions|sendOffsetsToTransaction|new KafkaTransactionManager)\\b|(?i:exactly_once_v2)");
-
-  /** Spares most files the slower pattern. */
-  private static final List<String> WORD_STEMS =
-      List.of("ransaction", "TRANSACTION", "exactly_once", "EXACTLY_ONCE");
-
-  private static final Set<FileKind> CODE = Set.of(FileKind.JAVA, FileKind.OTHER_JVM_SOURCE);
-
   private final ReadApplication read;
   private final Modules modules;
   private final Set<ApplicationModule> transactional = new HashSet<>();
@@ -67,13 +45,35 @@ final class UnfollowedItems {
   }
 
   Stream<CheckedItem> all(List<CoverageGap> gaps) {
+    Set<Site> unreached =
+        gaps.stream()
+            .filter(gap -> gap.kind() == CoverageGap.Kind.UNREACHED_CODE)
+            .map(CoverageGap::site)
+            .collect(Collectors.toSet());
+    List<Site> sends =
+        read.endpoints().stream()
+            .filter(each -> each.role() == Endpoint.Role.SEND)
+            .map(Endpoint::site)
+            .filter(unreached::contains)
+            .toList();
     return Stream.of(
             ofUnattachedSettings(),
-            ofIdsWithoutProducer(),
+            new UnfollowedIds(read, withId).all(sends),
             gaps.stream()
                 .filter(gap -> transactional.contains(moduleOf(gap.site())))
-                .flatMap(this::of))
+                .flatMap(this::of),
+            gaps.stream()
+                .filter(gap -> !transactional.isEmpty() && mayHideReader(gap))
+                .map(new Items(MainCheck.ISOLATION_LEVEL)::notChecked))
         .flatMap(Function.identity());
+  }
+
+  /** A module without transactions can still read what another writes in them. */
+  private boolean mayHideReader(CoverageGap gap) {
+    return gap.kind() == CoverageGap.Kind.UNSUPPORTED_LANGUAGE
+        || gap.kind() == CoverageGap.Kind.UNSUPPORTED_FRAMEWORK
+        || (gap.kind() == CoverageGap.Kind.UNREACHED_CODE
+            && listenersIn(gap.site()).findAny().isPresent());
   }
 
   private Stream<CheckedItem> ofUnattachedSettings() {
@@ -87,61 +87,6 @@ final class UnfollowedItems {
                         "This may set %s, but no client is seen to get it."
                             .formatted(each.setting().key()),
                         "If production uses it, name the file or its rendered output under 'configuration' in .eoslint.yml."));
-  }
-
-  /** One item stands for a module, as its files usually speak of the same producer. */
-  private Stream<CheckedItem> ofIdsWithoutProducer() {
-    SourceTree sources = read.withLibraries();
-    Map<ApplicationModule, CheckedItem> first = new LinkedHashMap<>();
-    sources.files().stream()
-        .filter(file -> file.matters() && !file.test() && !file.isInLibrary())
-        .filter(file -> CODE.contains(file.kind()) || file.path().contains("src/main/resources/"))
-        .filter(file -> !withId.contains(modules.owning(file.path())))
-        .filter(file -> WORD_STEMS.stream().anyMatch(sources.text(file).content()::contains))
-        .sorted(Comparator.comparing((SourceFile file) -> CODE.contains(file.kind())))
-        .flatMap(file -> firstMention(sources.text(file).withoutComments()).stream())
-        .forEach(
-            site ->
-                first.putIfAbsent(
-                    moduleOf(site),
-                    Items.IDS.notChecked(
-                        site,
-                        "This asks for Kafka transactions, but no producer is seen to get a transactional id.",
-                        Items.SUPPRESS)));
-    Stream.concat(
-            read.application().transactions().stream()
-                .filter(
-                    each ->
-                        each.kind() != TransactionScope.Kind.SOURCE_CONNECTOR
-                            && each.kind() != TransactionScope.Kind.CHECKPOINTED_SINK)
-                .filter(
-                    each ->
-                        each.producer().stream()
-                            .allMatch(producer -> producer.identities().isEmpty()))
-                .map(TransactionScope::begin),
-            read.application().protocol().evident().transactions().stream()
-                .filter(each -> each.reach() == EvidentTransaction.Reach.RUN)
-                .map(EvidentTransaction::site))
-        .filter(begin -> !withId.contains(moduleOf(begin)))
-        .forEach(
-            begin ->
-                first.putIfAbsent(
-                    moduleOf(begin),
-                    Items.IDS.notChecked(
-                        begin,
-                        "The transactional id of this transaction's producer was not found.",
-                        Items.SUPPRESS)));
-    return first.values().stream();
-  }
-
-  private static Optional<Site> firstMention(SourceText text) {
-    return IntStream.rangeClosed(1, text.lineCount())
-        .filter(
-            line ->
-                ASKS_FOR_TRANSACTIONS.matcher(text.line(line)).find()
-                    && !text.line(line).startsWith("import "))
-        .mapToObj(line -> new Site(text.path(), line, 1, line, 1))
-        .findFirst();
   }
 
   private Stream<CheckedItem> of(CoverageGap gap) {

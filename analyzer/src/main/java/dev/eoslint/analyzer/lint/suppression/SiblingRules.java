@@ -17,6 +17,13 @@ public final class SiblingRules {
           "fixed-transactional-id-with-replicas", "transactional-id-shared-in-process",
           "transactional-id-reused-across-files", "transactional-id-shared-in-process");
 
+  private static final Map<String, String> GRAVER =
+      Map.of(
+          "hardcoded-transactional-id",
+          "fixed-transactional-id-with-replicas",
+          "transactional-topic-read-uncommitted",
+          "pipeline-reads-uncommitted");
+
   private SiblingRules() {}
 
   /** Returns the rule from which {@code rule} takes findings over, or else {@code rule} itself. */
@@ -26,11 +33,10 @@ public final class SiblingRules {
 
   /**
    * Returns the rule that reports the same mistake once its harm is evident, or else {@code rule}.
-   * A reason that holds for replicas also holds if only development turns out to have them.
+   * A reason that holds for replicas also holds if only development turns out to have them, and one
+   * for a listener still holds once the writer of its topic is found.
    */
   static String graverThan(String rule) {
-    return rule.equals("hardcoded-transactional-id")
-        ? "fixed-transactional-id-with-replicas"
-        : rule;
+    return GRAVER.getOrDefault(rule, rule);
   }
 }

@@ -27,6 +27,7 @@ record UnreadCalls(UnseenCalls unseen, Commands commands) {
         .filter(
             what ->
                 what.risk() == Event.Risk.PAST_A_LIMIT
+                    || what.risk() == Event.Risk.HOLDS_CLIENT
                     || what.risk().mayHaveEffect(Syntax.isDropped(call.site(), call.frame())))
         .map(
             what ->
@@ -37,7 +38,7 @@ record UnreadCalls(UnseenCalls unseen, Commands commands) {
                             what.isFunction() ? "This function" : "'" + what.call() + "'",
                             what.obstacle().predicate()),
                     what.obstacle().remedy(),
-                    staysInProcess(call)));
+                    what.risk() != Event.Risk.HOLDS_CLIENT && staysInProcess(call)));
   }
 
   private boolean staysInProcess(UnfollowedCall call) {

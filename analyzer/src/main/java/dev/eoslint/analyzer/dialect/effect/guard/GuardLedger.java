@@ -37,6 +37,7 @@ public final class GuardLedger {
   private final Set<Store> written = new HashSet<>();
   private final Set<Store> commanded = new HashSet<>();
   private final Releases releases = new Releases();
+  private final SkippedMarks skippedMarks = new SkippedMarks();
   private final Set<Guard> taken = new HashSet<>();
   private final Map<UnitOfWork, IdempotencyEvidence> rolledBackBy = new HashMap<>();
 
@@ -54,6 +55,7 @@ public final class GuardLedger {
     for (Check check : Checks.made(state)) {
       if (write.affects(check)) {
         writesAfter.computeIfAbsent(check, key -> new LinkedHashSet<>()).add(entry);
+        skippedMarks.addMark(check, invocation);
         if (write.kind() == Write.Kind.DELETE) {
           releases.addDelete(check, invocation);
         }
@@ -126,13 +128,14 @@ public final class GuardLedger {
     Map<Check, Boolean> known = new HashMap<>();
     Predicate<Check> optional =
         check -> known.computeIfAbsent(check, it -> canSkip(it, site, frame));
+    Predicate<Check> unmarked = skippedMarks.at(effect);
     return () -> {
       Set<IdempotencyEvidence> evidence = new LinkedHashSet<>(barriers);
       unit.map(rolledBackBy::get).ifPresent(evidence::add);
       guards.forEach(
           guard ->
               evidence(guard)
-                  .map(found -> covering(found, guard.check(), optional))
+                  .map(found -> covering(found, guard.check(), optional, unmarked))
                   .ifPresent(evidence::add));
       return List.copyOf(evidence);
     };
@@ -179,7 +182,10 @@ public final class GuardLedger {
    * way to an effect.
    */
   private IdempotencyEvidence covering(
-      IdempotencyEvidence found, Check check, Predicate<Check> optional) {
+      IdempotencyEvidence found,
+      Check check,
+      Predicate<Check> optional,
+      Predicate<Check> unmarked) {
     if (!found.accepted()) {
       return found;
     } else if (releases.isLock(check)) {
@@ -187,6 +193,11 @@ public final class GuardLedger {
           check.site(),
           "'%s' only takes a lock, which is free again in a retry".formatted(check.call()),
           false);
+    } else if (unmarked.test(check)) {
+      return rejected(
+          found,
+          "'%s' checks for a mark that the failure has kept from being written"
+              .formatted(check.call()));
     } else if (releases.isUndoneByAbort(check)) {
       return rejected(
           found, "'%s' checks for a mark that a rollback callback removes".formatted(check.call()));

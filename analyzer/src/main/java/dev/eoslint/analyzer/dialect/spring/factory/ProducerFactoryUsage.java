@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.model.ClientConfig;
+import dev.eoslint.analyzer.model.Provenance;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.TransactionalIdentity;
 import dev.eoslint.analyzer.model.Value;
@@ -136,7 +137,7 @@ public final class ProducerFactoryUsage {
 
   /** A partition has one consumer at a time, so a constant prefix is then correct. */
   public static TransactionalIdentity withPartition(TransactionalIdentity prefix) {
-    Value suffix = new Value.PerInstance("group.topic.partition", false, List.of(prefix.site()));
+    Value suffix = new Value.PerInstance(Provenance.PER_PARTITION, false, List.of(prefix.site()));
     return prefix.value().textByDefault().isPresent()
         ? new TransactionalIdentity(
             Value.concatenation(List.of(prefix.value(), suffix)), prefix.site(), true)
