@@ -129,6 +129,9 @@ final class KeySearch {
             || !definitions.of(UnusedSettings.GROUP_ID).isEmpty())
         && module.facts().pipelines().stream()
             .filter(PipelineFact::hasTransaction)
+            // A consumer whose creation or factory is not seen, as one in XML, has the place of its
+            // listener.
+            .filter(each -> !each.entry().equals(consumer.creation()))
             .flatMap(each -> each.consumer().stream())
             .anyMatch(each -> each.creation().equals(consumer.creation()));
   }
