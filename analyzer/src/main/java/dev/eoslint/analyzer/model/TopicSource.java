@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.model;
 
-
 /**
  * Where code takes the name of a topic from, if that name is not known.
  *

@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.model;
 
-
 /**
  * A call in a Kafka transaction whose code was not followed, and that may have an effect.
  *

@@ -102,7 +102,14 @@ final class Definitions {
   }
 
   private Stream<Setting> inCode(String key) {
-    return expressionsNaming(key, (code, type) -> inExpression(key, code, type));
+    // A table of keys can hold a sentence about each.
+    return expressionsNaming(key, (code, type) -> inExpression(key, code, type))
+        .filter(
+            each ->
+                each.value()
+                    .text()
+                    .filter(text -> text.strip().split(" ", -1).length > 2)
+                    .isEmpty());
   }
 
   /** Reads each expression of the files that have the key, or a constant for it. */
