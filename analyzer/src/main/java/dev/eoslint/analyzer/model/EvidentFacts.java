@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.model;
 
 import java.util.List;
-import java.util.stream.Stream;
 
 /** What the syntax shows, whether or not the interpreter could follow it. */
 @Internal
@@ -18,10 +17,5 @@ public record EvidentFacts(
     topics = List.copyOf(topics);
     unreadCalls = List.copyOf(unreadCalls);
     constantIds = List.copyOf(constantIds);
-  }
-
-  /** Returns the sources of the topics of a send, or of the consumer that is created at a site. */
-  public Stream<Value> topicsOf(Site user) {
-    return topics.stream().filter(each -> each.user().equals(user)).map(TopicSource::source);
   }
 }

@@ -2,11 +2,11 @@ package dev.eoslint.rules.pipeline;
 
 import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.Consumer;
-import dev.eoslint.analyzer.model.EvidentFacts;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Servers;
 import dev.eoslint.analyzer.model.Service;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.TopicSource;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.rule.RelatedSite;
 import dev.eoslint.rules.setting.TopicNames;
@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -35,6 +36,7 @@ final class TransactionalInputs {
   private final List<Action.Send> unnamed;
 
   private final Set<String> plain;
+  private final Map<Site, List<TopicSource>> sources;
 
   /**
    * A topic that is written in transactions.
@@ -55,6 +57,9 @@ final class TransactionalInputs {
         Topics.sendsInTransactions(application).stream()
             .filter(send -> TopicNames.of(send.topic()).isEmpty())
             .toList();
+    this.sources =
+        application.protocol().evident().topics().stream()
+            .collect(Collectors.groupingBy(TopicSource::user));
     this.plain = Topics.writtenOnlyPlainly(application);
   }
 
@@ -114,16 +119,14 @@ final class TransactionalInputs {
 
   /** Topics that come from the same getter, field or key are one topic, whatever its name. */
   private Optional<Input> bySource(Consumer consumer) {
-    EvidentFacts evident = application.protocol().evident();
     List<Value> read =
-        Stream.concat(evident.topicsOf(consumer.creation()), consumer.topics().stream()).toList();
+        Stream.concat(sourcesOf(consumer.creation()), consumer.topics().stream()).toList();
     return Stream.concat(
-            evident.topicsOf(consumer.creation()).flatMap(this::sendsTo),
+            sourcesOf(consumer.creation()).flatMap(this::sendsTo),
             unnamed.stream()
                 .filter(
                     send ->
-                        evident
-                            .topicsOf(send.site())
+                        sourcesOf(send.site())
                             .anyMatch(source -> read.stream().anyMatch(source::sameMeaning))))
         .filter(send -> !clusters.areApart(send, consumer))
         .findFirst()
@@ -135,6 +138,10 @@ final class TransactionalInputs {
                         + HARM
                         + " This assumes that reader and writer get the same name, as they take it from the same source.",
                     new RelatedSite(send.site(), "sends in a transaction")));
+  }
+
+  private Stream<Value> sourcesOf(Site user) {
+    return sources.getOrDefault(user, List.of()).stream().map(TopicSource::source);
   }
 
   /** Both sides can also take the name from one variable, and the writer can number its topics. */

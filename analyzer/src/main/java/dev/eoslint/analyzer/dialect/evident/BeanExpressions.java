@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.evident;
 
+import dev.eoslint.analyzer.dialect.spi.TextParser;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.FileKind;
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
  * Reads a topic such as <code>#{names.orders}</code> in a listener's annotation as the call that it
  * is.
  */
+@TextParser
 final class BeanExpressions {
   private static final Pattern MEMBER = Pattern.compile("#\\{@?(\\w+)\\.(\\w+)(?:\\(\\))?}");
 

@@ -5,10 +5,8 @@ import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.model.ProducerCall;
-import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -21,27 +19,6 @@ record ProducerSyntax(TypeSymbol type) {
   private static final String SEND = ProducerCall.Kind.SEND.method();
   private static final Set<String> ENDS =
       Set.of(ProducerCall.Kind.COMMIT.method(), ProducerCall.Kind.ABORT.method());
-
-  /** Returns the calls that {@code code} makes itself, without those of its lambdas and classes. */
-  static Stream<Expression.Call> callsIn(Statement code) {
-    List<Site> functions =
-        TreeWalk.find(Expression.class, code)
-            .flatMap(ProducerSyntax::bodiesOf)
-            .map(Statement::site)
-            .toList();
-    return TreeWalk.find(Expression.Call.class, code)
-        .filter(call -> functions.stream().noneMatch(body -> body.contains(call.site())));
-  }
-
-  /** Returns the code of a lambda or an anonymous class. */
-  static Stream<Statement> bodiesOf(Expression function) {
-    if (function instanceof Expression.Creation creation) {
-      return creation.body().stream()
-          .flatMap(body -> body.methods().stream())
-          .flatMap(method -> method.body().stream());
-    }
-    return function instanceof Expression.Lambda lambda ? Stream.of(lambda.body()) : Stream.empty();
-  }
 
   boolean begins(Expression.Call call) {
     return call.name().equals(BEGIN) && call.arguments().isEmpty() && isOnProducer(call);

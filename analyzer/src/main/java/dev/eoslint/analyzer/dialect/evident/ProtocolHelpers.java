@@ -1,7 +1,7 @@
 package dev.eoslint.analyzer.dialect.evident;
 
+import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -108,9 +108,7 @@ final class ProtocolHelpers {
   }
 
   private static boolean isInHandler(Expression.Call call, MethodSymbol method) {
-    return TreeWalk.find(Statement.Try.class, method.declaration())
-        .flatMap(attempt -> attempt.handlers().stream())
-        .anyMatch(handler -> handler.body().site().contains(call.site()));
+    return Syntax.failedBefore(call.site(), method).findAny().isPresent();
   }
 
   private static Stream<Expression.Call> callsOf(MethodSymbol method) {

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.evident;
 
+import dev.eoslint.analyzer.engine.query.Regions;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.Statement;
@@ -12,8 +13,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Finds the transactions that the syntax of an application shows. */
@@ -63,26 +62,53 @@ record Spans(JavaProject project, ProtocolHelpers helpers) {
 
   private Stream<Span> in(MethodSymbol method) {
     TypeSymbol type = method.owner();
-    Predicate<Expression.Call> opens = call -> helpers.beginBehind(call, type).isPresent();
-    Supplier<SpanWalk> walk =
-        () -> new SpanWalk(method, opens, call -> helpers.endBehind(call, type).isPresent());
     Statement body = method.declaration().body().orElseThrow();
     List<Expression.Call> calls = TreeWalk.find(Expression.Call.class, body).toList();
     boolean mayBeInside =
         !helpers.leftOpen().isEmpty()
-            && calls.stream().noneMatch(opens.or(call -> NEVER_BESIDE_SEND.contains(call.name())));
+            && calls.stream()
+                .noneMatch(
+                    call ->
+                        NEVER_BESIDE_SEND.contains(call.name())
+                            || helpers.beginBehind(call, type).isPresent());
     return Stream.of(
-            walk.get()
-                .through(
-                    body,
-                    calls.stream()
-                        .filter(call -> mayBeInside && helpers.useBehind(call, type).isPresent())
-                        .findFirst()),
+            in(
+                body,
+                calls.stream()
+                    .filter(call -> mayBeInside && helpers.useBehind(call, type).isPresent())
+                    .findFirst(),
+                method),
             TreeWalk.find(Expression.class, body)
-                .flatMap(ProducerSyntax::bodiesOf)
-                .flatMap(function -> walk.get().through(function, Optional.empty())),
+                .flatMap(Regions::bodiesOf)
+                .flatMap(function -> in(function, Optional.empty(), method)),
             calls.stream().flatMap(call -> ofCallback(call, method).stream()))
         .flatMap(Function.identity());
+  }
+
+  /** Takes the send that shows a transaction to be open from the start, if one does. */
+  private Stream<Span> in(Statement body, Optional<Expression.Call> send, MethodSymbol method) {
+    TypeSymbol type = method.owner();
+    return Regions.in(
+            body,
+            send.map(call -> new Regions.Start(call, body.site(), false)),
+            call -> helpers.beginBehind(call, type).isPresent(),
+            call -> helpers.endBehind(call, type).isPresent())
+        .entrySet()
+        .stream()
+        .map(
+            region ->
+                new Span(
+                    send.isPresent() ? Span.Kind.BESIDE_SEND : kindOf(region.getKey(), type),
+                    region.getKey().call(),
+                    region.getKey().opener(),
+                    region.getValue(),
+                    method));
+  }
+
+  private static Span.Kind kindOf(Regions.Start start, TypeSymbol in) {
+    return start.onAllWays() && new ProducerSyntax(in).begins(start.call())
+        ? Span.Kind.AFTER_BEGIN
+        : Span.Kind.AFTER_POSSIBLE_BEGIN;
   }
 
   private static Optional<Span> ofCallback(Expression.Call call, MethodSymbol method) {

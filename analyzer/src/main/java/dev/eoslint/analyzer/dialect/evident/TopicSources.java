@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.PipelineFact;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TopicSource;
@@ -19,14 +20,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds where sends and subscriptions take the topics from whose names the interpreter lacks. */
 final class TopicSources implements LibrarySemantics {
   private static final Set<String> SUBSCRIBING = Set.of("subscribe", "assign");
-  private static final Pattern BARE_KEY = Pattern.compile("(?i)(kafka.?)?(topics?)?(.?name)?");
+  private static final Set<String> BARE_WORDS = Set.of("kafka", "topic", "topics", "name");
 
   private final ModuleContext module;
   private final Map<Use, Frame> uses = new LinkedHashMap<>();
@@ -111,7 +111,7 @@ final class TopicSources implements LibrarySemantics {
    */
   private Value underKey(String key, Site lookup) {
     String scope =
-        BARE_KEY.matcher(key).matches()
+        BARE_WORDS.containsAll(Words.of(key))
             ? lookup.toString()
             : module.modules().owning(lookup.file()).root();
     return new Value.External(scope + ":" + key, Optional.empty(), List.of(lookup));

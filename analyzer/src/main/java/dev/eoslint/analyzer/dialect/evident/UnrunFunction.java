@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.dialect.evident;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.interpreter.FunctionRoots;
 import dev.eoslint.analyzer.engine.interpreter.Interpreter;
+import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.Engine;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.ir.Expression;
@@ -30,10 +31,7 @@ final class UnrunFunction {
   private UnrunFunction(Expression.Lambda lambda, MethodSymbol method) {
     this.lambda = lambda;
     this.method = method;
-    this.made =
-        TreeWalk.find(Statement.Try.class, method.declaration())
-            .flatMap(attempt -> attempt.handlers().stream())
-            .anyMatch(handler -> handler.body().site().contains(lambda.site()));
+    this.made = Syntax.failedBefore(lambda.site(), method).findAny().isPresent();
   }
 
   /** Returns the outermost lambda around the begin of a span. */

@@ -259,4 +259,16 @@ public final class Syntax {
     }
     return code instanceof Statement.Throw;
   }
+
+  /** Returns the try blocks whose catch clauses hold {@code site}, outermost first. */
+  public static Stream<Site> failedBefore(Site site, MethodSymbol method) {
+    return TreeWalk.find(Statement.Try.class, method.declaration())
+        .filter(
+            attempt ->
+                attempt.handlers().stream()
+                    .anyMatch(
+                        handler ->
+                            handler.site().contains(site) || handler.body().site().contains(site)))
+        .map(attempt -> attempt.body().site());
+  }
 }

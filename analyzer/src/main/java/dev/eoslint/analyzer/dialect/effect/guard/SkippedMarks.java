@@ -4,8 +4,6 @@ import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.typestate.PathFact;
-import dev.eoslint.analyzer.ir.Statement;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Site;
 import java.util.HashMap;
@@ -63,9 +61,6 @@ final class SkippedMarks {
 
   private static Stream<Site> tryBlockOf(Site handler, Frame frame) {
     return Syntax.methodAround(handler, frame).stream()
-        .flatMap(method -> TreeWalk.find(Statement.Try.class, method.declaration()))
-        .filter(
-            attempt -> attempt.handlers().stream().anyMatch(each -> each.site().equals(handler)))
-        .map(attempt -> attempt.body().site());
+        .flatMap(method -> Syntax.failedBefore(handler, method));
   }
 }

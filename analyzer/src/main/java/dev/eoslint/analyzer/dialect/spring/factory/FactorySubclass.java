@@ -98,7 +98,8 @@ record FactorySubclass(TypeSymbol type, Configurations configurations) {
             .filter(
                 each ->
                     each.type().isInferred()
-                        || each.type().simpleName().matches("\\w*Map|Properties"))
+                        || Stream.of("Map", "Properties")
+                            .anyMatch(each.type().simpleName()::endsWith))
             .toList();
     Predicate<Expression> isMap = code -> maps.stream().anyMatch(map -> code.isName(map.name()));
     return maps.stream()

@@ -1,10 +1,9 @@
-package dev.eoslint.analyzer.dialect.evident;
+package dev.eoslint.analyzer.engine.query;
 
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.model.Site;
-import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,43 +12,41 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Follows the statements of one method or function, and collects those after each begin. */
-final class SpanWalk {
-  private final MethodSymbol method;
-  private final ProducerSyntax syntax;
+/**
+ * Collects the statements of one method or function that run after an opening call and before a
+ * closing one.
+ */
+public final class Regions {
   private final Predicate<Expression.Call> opens;
   private final Predicate<Expression.Call> closes;
   private final Map<Start, List<Statement>> found = new LinkedHashMap<>();
 
-  private record Start(Span.Kind kind, Expression.Call call, Site opener) {
-    Start onSomeWays() {
-      return kind == Span.Kind.AFTER_BEGIN
-          ? new Start(Span.Kind.AFTER_POSSIBLE_BEGIN, call, opener)
-          : this;
+  /**
+   * What opens a region.
+   *
+   * @param opener the statement with the call
+   * @param onAllWays whether each way to its statements passes that call
+   */
+  public record Start(Expression.Call call, Site opener, boolean onAllWays) {
+    private Start onSomeWays() {
+      return new Start(call, opener, false);
     }
   }
 
-  /** Takes the calls that leave a transaction open and those that end one, helpers included. */
-  SpanWalk(
-      MethodSymbol method, Predicate<Expression.Call> opens, Predicate<Expression.Call> closes) {
-    this.method = method;
-    this.syntax = new ProducerSyntax(method.owner());
+  private Regions(Predicate<Expression.Call> opens, Predicate<Expression.Call> closes) {
     this.opens = opens;
     this.closes = closes;
   }
 
-  /** Takes the send that shows a transaction to be open from the start, if one does. */
-  Stream<Span> through(Statement body, Optional<Expression.Call> send) {
-    walk(body, send.map(call -> new Start(Span.Kind.BESIDE_SEND, call, body.site())));
-    return found.entrySet().stream()
-        .map(
-            each ->
-                new Span(
-                    each.getKey().kind(),
-                    each.getKey().call(),
-                    each.getKey().opener(),
-                    each.getValue(),
-                    method));
+  /** Takes the region that is open from the start of {@code body}, if one is. */
+  public static Map<Start, List<Statement>> in(
+      Statement body,
+      Optional<Start> open,
+      Predicate<Expression.Call> opens,
+      Predicate<Expression.Call> closes) {
+    Regions regions = new Regions(opens, closes);
+    regions.walk(body, open);
+    return regions.found;
   }
 
   /** Returns what is open after {@code code}. */
@@ -57,7 +54,7 @@ final class SpanWalk {
     if (code instanceof Statement.Block block) {
       return walkAll(block.statements(), open);
     } else if (code instanceof Statement.Try attempt) {
-      // After a failure, the transaction is lost whatever the handler does.
+      // A failure ends the region, as it dooms a transaction.
       attempt.handlers().forEach(handler -> walk(handler.body(), Optional.empty()));
       Optional<Start> after = walk(attempt.body(), walkAll(attempt.resources(), open));
       return attempt.finallyBlock().map(last -> walk(last, after)).orElse(after);
@@ -78,17 +75,7 @@ final class SpanWalk {
       return Optional.empty();
     }
     Optional<Start> begun =
-        ProducerSyntax.callsIn(code)
-            .filter(opens)
-            .findFirst()
-            .map(
-                call ->
-                    new Start(
-                        syntax.begins(call)
-                            ? Span.Kind.AFTER_BEGIN
-                            : Span.Kind.AFTER_POSSIBLE_BEGIN,
-                        call,
-                        code.site()));
+        callsIn(code).filter(opens).findFirst().map(call -> new Start(call, code.site(), true));
     begun.ifPresent(start -> found.putIfAbsent(start, new ArrayList<>()));
     return begun;
   }
@@ -111,7 +98,7 @@ final class SpanWalk {
     Optional<Start> other = decision.whenFalse().map(branch -> walk(branch, open)).orElse(open);
     if (leaves(decision.whenTrue())) {
       return other;
-    } else if (one.equals(other) || decision.whenFalse().filter(SpanWalk::leaves).isPresent()) {
+    } else if (one.equals(other) || decision.whenFalse().filter(Regions::leaves).isPresent()) {
       return one;
     }
     return one.or(() -> other)
@@ -121,7 +108,7 @@ final class SpanWalk {
 
   private static boolean leaves(Statement branch) {
     if (branch instanceof Statement.Block block) {
-      return block.statements().stream().anyMatch(SpanWalk::leaves);
+      return block.statements().stream().anyMatch(Regions::leaves);
     }
     return branch instanceof Statement.Return
         || branch instanceof Statement.Throw
@@ -131,5 +118,26 @@ final class SpanWalk {
 
   private List<Statement> statementsAfter(Start start) {
     return found.computeIfAbsent(start, first -> new ArrayList<>());
+  }
+
+  /** Returns the calls that {@code code} makes itself, without those of its lambdas and classes. */
+  private static Stream<Expression.Call> callsIn(Statement code) {
+    List<Site> functions =
+        TreeWalk.find(Expression.class, code)
+            .flatMap(Regions::bodiesOf)
+            .map(Statement::site)
+            .toList();
+    return TreeWalk.find(Expression.Call.class, code)
+        .filter(call -> functions.stream().noneMatch(body -> body.contains(call.site())));
+  }
+
+  /** Returns the code of a lambda or an anonymous class. */
+  public static Stream<Statement> bodiesOf(Expression function) {
+    if (function instanceof Expression.Creation creation) {
+      return creation.body().stream()
+          .flatMap(body -> body.methods().stream())
+          .flatMap(method -> method.body().stream());
+    }
+    return function instanceof Expression.Lambda lambda ? Stream.of(lambda.body()) : Stream.empty();
   }
 }
