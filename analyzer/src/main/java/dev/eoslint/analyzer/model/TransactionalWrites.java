@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.model;
 
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,6 +25,18 @@ public final class TransactionalWrites {
 
   /** Returns them all, those whose transaction is seen first. */
   public List<Action.Send> all() {
+    List<Action.Send> followed = followed();
+    Set<Site> unfollowed = new TreeSet<>(evident);
+    unfollowed.removeAll(plain);
+    followed.forEach(send -> unfollowed.remove(send.site()));
+    return Stream.concat(
+            followed.stream(),
+            unfollowed.stream()
+                .map(site -> new Action.Send(site, Value.unknown(), false, List.of())))
+        .toList();
+  }
+
+  private List<Action.Send> followed() {
     return Stream.concat(
             application.transactions().stream().flatMap(scope -> scope.sends().stream()),
             application.flows().stream()

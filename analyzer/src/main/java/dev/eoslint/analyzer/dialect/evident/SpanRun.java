@@ -144,7 +144,10 @@ final class SpanRun implements EvidentScope.Transaction {
             leftOpen,
             execution < 0 ? unreached.get() : reach,
             span.statements().stream().map(Statement::site).toList(),
-            span.sends().filter(any -> needed).map(Expression::site).toList(),
+            span.sends()
+                .filter(send -> needed && !send.name().equals(ProducerSyntax.SEND_OFFSETS))
+                .map(Expression::site)
+                .toList(),
             facts.flows().withGuards(List.copyOf(effects)).stream()
                 .map(Effect.class::cast)
                 .toList()));

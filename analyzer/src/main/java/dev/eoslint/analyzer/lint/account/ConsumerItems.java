@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.model.ConsumerLoop;
 import dev.eoslint.analyzer.model.Environments;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.MainSetting;
+import dev.eoslint.analyzer.model.Pipeline;
 import dev.eoslint.analyzer.model.SettingResolver;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionScope;
@@ -56,7 +57,9 @@ record ConsumerItems(KafkaApplication application, MainFindings findings) {
     Set<Optional<String>> names = written.stream().map(Value::text).collect(Collectors.toSet());
     Stream.concat(
             application.consumers().stream(),
-            application.plainConsuming().loops().stream().map(ConsumerLoop::consumer))
+            Stream.concat(
+                application.plainConsuming().loops().stream().map(ConsumerLoop::consumer),
+                application.pipelines().stream().map(Pipeline::consumer)))
         .filter(each -> !placed.contains(each.creation()))
         .filter(
             each ->
@@ -164,7 +167,8 @@ record ConsumerItems(KafkaApplication application, MainFindings findings) {
           items,
           info ->
               ofInfo(info, items, Environments.isLocal(consumer, candidate.config(), key), part));
-    } else if (part == Part.READER) {
+    } else if (part == Part.READER && application.consumers().contains(consumer)) {
+      // The rule has ruled its topics out. It does not see a consumer that only a poll shows.
       return Stream.empty();
     }
     boolean lacksGroup =
