@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.domain.Locals;
 import dev.eoslint.analyzer.engine.exception.Exits;
 import dev.eoslint.analyzer.engine.jdk.ComposedFunctions;
+import dev.eoslint.analyzer.engine.query.QueryDecisions;
 import dev.eoslint.analyzer.engine.spi.Engine.Timing;
 import dev.eoslint.analyzer.engine.state.ConfigMap;
 import dev.eoslint.analyzer.engine.state.Escapes;
@@ -86,12 +87,17 @@ record Closures(Interpreter interpreter) {
                   at);
 
       interpreter.laterChanges().forgetFlags(ownerOf(closure, path), path);
-      Escapes.escape(
+      AbstractValue result =
           apply(
               closure,
               orGuessed(arguments, closure, at),
-              new ExecutionContext(path, elsewhere, ends)),
-          path);
+              new ExecutionContext(path, elsewhere, ends));
+      if (timing == Timing.UNKNOWN && path.isReachable() && QueryDecisions.isAnswer(result, path)) {
+        // A query is of no use unless its caller waits for the answer.
+        at.goOn(List.of(at.state().fork(), path));
+        return result;
+      }
+      Escapes.escape(result, path);
       Escapes.afterTask(path, at.state());
       new ExecutionEndNotifier(interpreter).taskEnded(at, path, ends, elsewhere);
       if (path.isReachable()) {

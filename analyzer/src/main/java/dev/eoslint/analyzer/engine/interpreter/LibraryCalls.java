@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.exception.Thrown;
 import dev.eoslint.analyzer.engine.jdk.ComposedFunctions;
 import dev.eoslint.analyzer.engine.jdk.JdkSemantics;
+import dev.eoslint.analyzer.engine.query.QueryDecisions;
 import dev.eoslint.analyzer.engine.query.Reporting;
 import dev.eoslint.analyzer.engine.query.VariableUses;
 import dev.eoslint.analyzer.engine.spi.Engine.Timing;
@@ -244,6 +245,7 @@ record LibraryCalls(Interpreter interpreter) {
                 .toList(),
             written.site());
     interpreter.notFollowed(UnfollowedCall.Reason.NOT_IN_VIEW, type, receiver, call, at);
+    Optional<AbstractValue> answer = Optional.empty();
     // SLF4J only prints its arguments.
     boolean prints = type.filter(known -> known.is("org.slf4j.Logger")).isPresent();
     for (AbstractValue argument : prints ? List.<AbstractValue>of() : call.arguments()) {
@@ -251,9 +253,13 @@ record LibraryCalls(Interpreter interpreter) {
         continue;
       } else if (isTask(argument, at.state())) {
         Escapes.shareCaptured(argument, at.state());
-        Escapes.escape(
-            interpreter.closures().run(argument, List.of(), at, timingOf(type, receiver, call)),
-            at.state());
+        AbstractValue result =
+            interpreter.closures().run(argument, List.of(), at, timingOf(type, receiver, call));
+        Escapes.escape(result, at.state());
+        if (timingOf(type, receiver, call) == Timing.UNKNOWN
+            && QueryDecisions.isAnswer(result, at.state())) {
+          answer = Optional.of(result);
+        }
       } else if (call.name().equals("invokeAll")) {
         invokeAll(argument, call.site(), at);
       } else {
@@ -286,6 +292,10 @@ record LibraryCalls(Interpreter interpreter) {
                         .filter(own -> own.declaration().extended().isEmpty())
                         .isPresent())
         .ifPresent(object -> Escapes.expose(object, at.state()));
+    if (answer.isPresent()) {
+      // A wrapper for retries, metrics or exceptions returns what its query does.
+      return answer.get();
+    }
     Set<Integer> sources = new TreeSet<>(AbstractValue.union(call.arguments()));
     receiver.ifPresent(value -> sources.addAll(value.sources()));
     Optional<JavaType> created = type.filter(made -> call.name().equals(Method.CONSTRUCTOR));

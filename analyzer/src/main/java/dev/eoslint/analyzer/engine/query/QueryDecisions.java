@@ -63,6 +63,11 @@ public final class QueryDecisions {
         .allMatch(other -> answer(question, other).orElseGet(QueryAnswer::open).equals(first));
   }
 
+  /** Returns whether {@code value} is the result of a query, or its negation. */
+  public static boolean isAnswer(AbstractValue value, State state) {
+    return value.reply().flatMap(reply -> answer(reply.question(), state)).isPresent();
+  }
+
   /** Returns the questions whose answers flow into {@code value}. */
   public static Set<Integer> questions(AbstractValue value, State state) {
     Set<Integer> found = new TreeSet<>();

@@ -1,6 +1,8 @@
 package dev.eoslint.analyzer.dialect.effect.guard;
 
+import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
 import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Site;
 import java.util.List;
@@ -14,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param call class and method, for messages
  * @param column the one column that is read, if it is not the row as a whole
  * @param constant what the column is compared with; the result then says whether they are equal
+ * @param condition the finder's name or the query's condition, for a lookup by state
  */
 public record Check(
     Site site,
@@ -22,7 +25,8 @@ public record Check(
     Store store,
     Kind kind,
     Optional<String> column,
-    Optional<String> constant) {
+    Optional<String> constant,
+    String condition) {
 
   /** How the result of a second attempt comes to differ from the first. */
   public enum Kind {
@@ -46,16 +50,42 @@ public record Check(
         store,
         kind,
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        "");
+  }
+
+  /** Returns the lookup that selects its rows by {@code condition}. */
+  public static Check lookup(String condition, String call, Store store, Invocation invocation) {
+    boolean byState = IdempotencyNames.isStatus(condition);
+    return new Check(
+        invocation.site(),
+        invocation.frame().path(),
+        call,
+        store,
+        byState ? Kind.STATE_LOOKUP : Kind.LOOKUP,
+        Optional.empty(),
+        Optional.empty(),
+        byState ? condition : "");
   }
 
   /** Returns the check of one column of the row that this check loaded. */
   public Check ofColumn(String name, Kind columnKind) {
-    return new Check(site, path, call, store, columnKind, Optional.of(name), Optional.empty());
+    return new Check(
+        site, path, call, store, columnKind, Optional.of(name), Optional.empty(), condition);
   }
 
   public Check comparedWith(String value) {
-    return new Check(site, path, call, store, kind, column, Optional.of(value));
+    return new Check(site, path, call, store, kind, column, Optional.of(value), condition);
+  }
+
+  /**
+   * Returns whether setting a column can change which rows a lookup by state selects. A native
+   * query may have another name for a field, so one that is named like a status always can.
+   */
+  boolean selectsBy(String name) {
+    String words = Words.joined(condition);
+    String field = Store.normalised(name.startsWith("is") ? name.substring(2) : name);
+    return kind == Kind.STATE_LOOKUP && (words.contains(field) || IdempotencyNames.isStatus(name));
   }
 
   boolean readsSameRowAs(Check other) {
@@ -71,6 +101,7 @@ public record Check(
         && kind == check.kind
         && column.equals(check.column)
         && constant.equals(check.constant)
+        && condition.equals(check.condition)
         && call.equals(check.call)
         && store.equals(check.store);
   }

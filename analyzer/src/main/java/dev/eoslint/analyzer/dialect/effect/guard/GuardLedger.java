@@ -19,19 +19,28 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Decides which checks really stop a retry. A lookup does so only if the processing also writes
- * what it reads. That write may follow the effect, so verdicts are suppliers, to be called once all
+ * Decides which checks really stop a retry. A lookup does so only if the successful path changes
+ * its answer. That write may follow the effect, so verdicts are suppliers, to be called once all
  * code has run.
  */
 public final class GuardLedger {
 
-  /** A write, and the branches that lead to it. */
-  private record Entry(Write write, List<Guard> guards) {}
+  /** A write, the branches that lead to it, and whether it is in a catch block. */
+  private record Entry(Write write, List<Guard> guards, boolean afterFailure) {
+    /** What only a failure writes, as when it retires a device, leaves no mark after a success. */
+    boolean runsWith(Frame effect) {
+      return !afterFailure || effect.handlesException();
+    }
+  }
 
   /** An insert on this path that fails for a retry, and so stops all that follows. */
   private record Barrier(IdempotencyEvidence evidence) implements PathFact {}
 
   private final Map<Check, Set<Entry>> writesAfter = new HashMap<>();
+
+  /** The lookups whose store is written after them, whether or not that changes their answer. */
+  private final Set<Check> followedByWrite = new HashSet<>();
+
   private final Set<Optional<String>> changedInPlace = new HashSet<>();
   private final Map<Place, Frame> frames = new HashMap<>();
   private final Set<Store> written = new HashSet<>();
@@ -49,10 +58,14 @@ public final class GuardLedger {
     } else if (write.kind() == Write.Kind.DELETE) {
       Replacements.addDeletion(write.store(), call, invocation);
     }
-    Entry entry = new Entry(write, Checks.guardsOf(invocation));
+    Entry entry =
+        new Entry(write, Checks.guardsOf(invocation), invocation.frame().handlesException());
     written.add(write.store());
     taken.addAll(entry.guards);
     for (Check check : Checks.made(state)) {
+      if (write.store().mayBe(check.store())) {
+        followedByWrite.add(check);
+      }
       if (write.affects(check)) {
         writesAfter.computeIfAbsent(check, key -> new LinkedHashSet<>()).add(entry);
         skippedMarks.addMark(check, invocation);
@@ -125,23 +138,23 @@ public final class GuardLedger {
     Site site = effect.site();
     Frame frame = effect.frame();
     // The evidence is asked for many times, and this part of it walks the code of all callers.
-    Map<Check, Boolean> known = new HashMap<>();
-    Predicate<Check> optional =
-        check -> known.computeIfAbsent(check, it -> canSkip(it, site, frame));
+    Map<Guard, Boolean> known = new HashMap<>();
+    Predicate<Guard> optional =
+        guard -> known.computeIfAbsent(guard, it -> canSkip(it, site, frame));
     Predicate<Check> unmarked = skippedMarks.at(effect);
     return () -> {
       Set<IdempotencyEvidence> evidence = new LinkedHashSet<>(barriers);
       unit.map(rolledBackBy::get).ifPresent(evidence::add);
       guards.forEach(
           guard ->
-              evidence(guard)
-                  .map(found -> covering(found, guard.check(), optional, unmarked))
+              evidence(guard, frame)
+                  .map(found -> covering(found, guard, optional, unmarked))
                   .ifPresent(evidence::add));
       return List.copyOf(evidence);
     };
   }
 
-  private Optional<IdempotencyEvidence> evidence(Guard guard) {
+  private Optional<IdempotencyEvidence> evidence(Guard guard, Frame effect) {
     Check check = guard.check();
     if (check.kind() == Check.Kind.UNSEEN_LOOKUP) {
       return Optional.of(
@@ -158,7 +171,7 @@ public final class GuardLedger {
             && check.kind() == Check.Kind.LOOKUP
             && check.column().isEmpty()
             && check.store().equals(Store.of(FailureDomain.RELATIONAL_DATABASE, ""));
-    boolean holds = !vague && stopsRetry(guard);
+    boolean holds = !vague && stopsRetry(guard, write -> write.runsWith(effect));
     if (!holds && (guard.found().orElse(true) || check.column().isPresent())) {
       return Optional.empty();
     }
@@ -167,7 +180,9 @@ public final class GuardLedger {
             + check.call()
             + (holds
                 ? "' checks for a duplicate"
-                : "' reads a store that the processing never writes");
+                : followedByWrite.contains(check)
+                    ? "' gives the same answer after a successful attempt"
+                    : "' reads a store that the processing never writes");
     return Optional.of(
         new IdempotencyEvidence(
             check.site(),
@@ -183,9 +198,10 @@ public final class GuardLedger {
    */
   private IdempotencyEvidence covering(
       IdempotencyEvidence found,
-      Check check,
-      Predicate<Check> optional,
+      Guard guard,
+      Predicate<Guard> optional,
       Predicate<Check> unmarked) {
+    Check check = guard.check();
     if (!found.accepted()) {
       return found;
     } else if (releases.isLock(check)) {
@@ -202,35 +218,37 @@ public final class GuardLedger {
       return rejected(
           found, "'%s' checks for a mark that a rollback callback removes".formatted(check.call()));
     }
-    return optional.test(check)
+    return optional.test(guard)
         ? rejected(found, "'%s' checks for a duplicate on one branch only".formatted(check.call()))
         : found;
   }
 
-  private boolean canSkip(Check check, Site effect, Frame atEffect) {
+  private boolean canSkip(Guard guard, Site effect, Frame atEffect) {
+    Check check = guard.check();
     Frame atCheck = frames.get(new Place(check.site(), check.path()));
-    return atCheck != null && OptionalBranches.canSkip(check.site(), atCheck, effect, atEffect);
+    return atCheck != null && OptionalBranches.canSkip(guard, atCheck, effect, atEffect);
   }
 
   private static IdempotencyEvidence rejected(IdempotencyEvidence check, String flaw) {
     return new IdempotencyEvidence(check.site(), flaw, false, check.domain(), check.kind());
   }
 
-  private boolean stopsRetry(Guard guard) {
+  private boolean stopsRetry(Guard guard, Predicate<Entry> counts) {
     Check check = guard.check();
+    List<Entry> marks = writesAfter(check).stream().filter(counts).toList();
     if (check.kind() == Check.Kind.CLAIM || check.kind() == Check.Kind.UNTRACKED) {
       // A collection in an entity, such as a list of preferences, is only a mark if the processing
       // changes it.
       return check.column().isEmpty()
           || changedInPlace.contains(check.column())
-          || !writesAfter(check).isEmpty();
+          || !marks.isEmpty();
     } else if (guard.requiresRow()) {
-      return writesAfter(check).stream()
+      return marks.stream()
           .anyMatch(
               entry -> entry.write.kind() == Write.Kind.DELETE && entry.guards.contains(guard));
     }
     // An inbox may be filled by another entry point, such as a record interceptor.
-    return !writesAfter(check).isEmpty()
+    return !marks.isEmpty()
         || (check.store().isNamedLikeInbox() && written.stream().anyMatch(check.store()::mayBe));
   }
 
@@ -248,10 +266,14 @@ public final class GuardLedger {
 
   /** Returns whether a branch on what {@code check} has read stops a retry. */
   boolean guards(Check check) {
+    if (check.kind() == Check.Kind.STATE_LOOKUP) {
+      // Unless its writes are seen to leave the condition alone, a saved row may have any state.
+      return !writesAfter(check).isEmpty() || !followedByWrite.contains(check);
+    }
     List<Guard> branches =
         taken.stream().filter(guard -> guard.check().readsSameRowAs(check)).toList();
     return branches.isEmpty()
-        ? stopsRetry(new Guard(check, check.site(), true, Optional.empty()))
-        : branches.stream().anyMatch(this::stopsRetry);
+        ? stopsRetry(new Guard(check, check.site(), true, Optional.empty()), any -> true)
+        : branches.stream().anyMatch(branch -> stopsRetry(branch, any -> true));
   }
 }

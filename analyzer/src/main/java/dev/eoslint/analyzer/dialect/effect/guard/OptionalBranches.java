@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 public final class OptionalBranches {
   private OptionalBranches() {}
 
-  static boolean canSkip(Site check, Frame atCheck, Site effect, Frame atEffect) {
+  static boolean canSkip(Guard guard, Frame atCheck, Site effect, Frame atEffect) {
     if (atEffect.conditions().containsAll(atCheck.conditions())) {
       return false;
     }
@@ -34,14 +34,19 @@ public final class OptionalBranches {
                         ? calledIn(branch.condition())
                         : Stream.empty())
             .collect(Collectors.toSet());
-    return CallStack.around(check, atCheck).stream()
+    // A lookup that demands its row, as that of a cart, is there for its own branch whatever that
+    // tests.
+    return CallStack.around(guard.check().site(), atCheck).stream()
         .anyMatch(
             level ->
                 level.statement() instanceof Statement.If branch
                     && branch.whenFalse().isEmpty()
                     && branch.whenTrue().site().contains(level.call())
                     && !returnsAnswer(branch)
-                    && asksParameter(branch.condition(), level)
+                    && ((guard.requiresRow()
+                            && CallStack.around(effect, atEffect).stream()
+                                .noneMatch(outer -> branch.site().contains(outer.call())))
+                        || asksParameter(branch.condition(), level))
                     && calledIn(branch.condition()).noneMatch(testedAgain::contains));
   }
 

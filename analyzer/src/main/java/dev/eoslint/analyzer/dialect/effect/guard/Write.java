@@ -33,11 +33,12 @@ public record Write(
   }
 
   boolean affects(Check check) {
-    return store.mayBe(check.store())
-        && reaches(check)
-        && (kind != Kind.COLUMN
-            || column.equals(check.column())
-            || check.kind() == Check.Kind.STATE_LOOKUP);
+    if (!store.mayBe(check.store())) {
+      return false;
+    }
+    return kind == Kind.COLUMN
+        ? column.equals(check.column()) || column.filter(check::selectsBy).isPresent()
+        : reaches(check);
   }
 
   /** Returns whether, after this write, a retry takes the other branch of {@code guard}. */
@@ -64,10 +65,11 @@ public record Write(
         .orElse(value.equals("true") || value.equals("false"));
   }
 
-  /** An update makes no row appear, so a lookup by key only sees the columns that it sets. */
+  /** An update makes no row appear, so a lookup only sees the columns that it sets. */
   private boolean reaches(Check check) {
     return assigned.isEmpty()
-        || check.kind() != Check.Kind.LOOKUP
+        || (check.kind() != Check.Kind.LOOKUP && check.kind() != Check.Kind.STATE_LOOKUP)
+        || assigned.stream().anyMatch(check::selectsBy)
         || check
             .column()
             .map(Store::normalised)

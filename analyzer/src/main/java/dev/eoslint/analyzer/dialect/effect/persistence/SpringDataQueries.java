@@ -140,12 +140,11 @@ record SpringDataQueries(EffectReporter reporter) {
             .flatMap(query -> text(query, "value", method.get(), invocation))
             .map(text -> new StatementShape(text).condition())
             .orElse("");
-    Check.Kind kind =
-        IdempotencyNames.isStatus(invocation.method() + " " + condition)
-            ? Check.Kind.STATE_LOOKUP
-            : Check.Kind.LOOKUP;
     String call = repository.name() + "." + invocation.method();
-    return Checks.resultOf(kind, call, storeOf(repository), typed, invocation);
+    return Checks.resultOf(
+        Check.lookup(invocation.method() + " " + condition, call, storeOf(repository), invocation),
+        typed,
+        invocation);
   }
 
   private static Optional<Annotation> annotation(MethodSymbol method, String simpleName) {

@@ -155,15 +155,14 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
     if (shape.drawsFromSequence()) {
       return Label.GENERATED.on(result, invocation.site(), "nextval", invocation.state());
     } else if (statement.operation() == WriteOperation.READ) {
-      Check.Kind kind =
-          IdempotencyNames.isStatus(shape.condition())
-              ? Check.Kind.STATE_LOOKUP
-              : Check.Kind.LOOKUP;
       Check row =
-          Check.of(
-              kind, call, Store.of(domain, shape.readsSeveralTables() ? "" : table()), invocation);
+          Check.lookup(
+              shape.condition(),
+              call,
+              Store.of(domain, shape.readsSeveralTables() ? "" : table()),
+              invocation);
       return Checks.resultOf(
-          shape.onlyColumn().map(column -> row.ofColumn(column, kind)).orElse(row),
+          shape.onlyColumn().map(column -> row.ofColumn(column, row.kind())).orElse(row),
           result,
           invocation);
     }
