@@ -40,6 +40,14 @@ final class Guards {
     return Optional.ofNullable(byRoute.computeIfAbsent(route, this::guardsOn).get(step));
   }
 
+  /** Returns whether a first delivery does work after {@code claim} that a redelivery skips. */
+  boolean skipsWorkAfter(Site claim, BranchChoices route) {
+    return runner.expect(route).counts().keySet().stream()
+        .dropWhile(step -> !step.site().equals(claim))
+        .skip(1)
+        .anyMatch(step -> of(step, route).isPresent());
+  }
+
   /**
    * Returns the call whose failure alone has repeated a guarded step: a later one, to another
    * system than that of the mark.

@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.checker.machine.Scenario;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.model.Counterexample;
 import dev.eoslint.analyzer.model.Site;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -53,6 +54,7 @@ final class Judge {
   private final Set<Step> standIns = new HashSet<>();
   private final Set<Site> holding = new TreeSet<>();
   private final Map<String, Run.Insert> inserts = new TreeMap<>();
+  private final List<BranchChoices> routes = new ArrayList<>();
   private boolean commits;
   private boolean complete = true;
 
@@ -68,6 +70,14 @@ final class Judge {
         .forEach(insert -> doubts.putIfAbsent(insert.site(), Run.Doubt.INSERTS_WHAT_IT_FOUND));
     examined.removeIf(step -> !failed.getOrDefault(step, true));
     examined.removeAll(deferred);
+    // A check that lets the first delivery through on any route is not the wrong way round.
+    violations
+        .values()
+        .removeIf(
+            each ->
+                each.cause() == Cause.INVERTED_CHECK
+                    && routes.stream()
+                        .anyMatch(route -> guards.skipsWorkAfter(each.site(), route)));
     return new Result(
         List.copyOf(violations.values()),
         doubts,
@@ -99,6 +109,7 @@ final class Judge {
     complete &=
         runner.consumes() || run.end() != Run.End.STUCK || run.shows(Run.Trait.LISTENER_THREW);
     commits |= run.passed() != 0;
+    routes.add(scenario.route());
     run.events().stream()
         .filter(History.is(RunEvent.Kind.HELD))
         .map(RunEvent::site)

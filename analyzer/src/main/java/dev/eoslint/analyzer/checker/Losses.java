@@ -149,6 +149,16 @@ final class Losses {
           tasks.computeIfAbsent(step, this::taskOf).orElse(blame.site()),
           blame.other());
     }
+    if (blame.cause() == Cause.MARKED_EARLY
+        && failed.contains(step)
+        && !History.counts(run.events(), record).containsKey(step)) {
+      // Work whose failure is swallowed is lost before any retry gets to the check.
+      Blame withoutCrash = new Diagnosis(new History(run.events()), step, record).ofLoss();
+      if (withoutCrash.cause() == Cause.SWALLOWED
+          || withoutCrash.cause() == Cause.SWALLOWED_IN_TRANSACTION) {
+        return withoutCrash;
+      }
+    }
     boolean cutShort =
         blame.cause().skips()
             || blame.cause() == Cause.BUFFERED

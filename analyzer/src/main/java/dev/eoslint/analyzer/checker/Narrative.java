@@ -236,6 +236,8 @@ final class Narrative {
     String check = event.step() == null ? "the check" : nameOf(event);
     if (event.detail() == Detail.BY_OTHER_RECORD) {
       return check + " finds that record's entry under the same key";
+    } else if (event.detail() == Detail.REMOVED) {
+      return "the first attempt has removed the entry, so the processing is skipped";
     } else if (event.detail() == Detail.GUESSED) {
       return "the condition sees what the first attempt has written, so the processing is skipped";
     }

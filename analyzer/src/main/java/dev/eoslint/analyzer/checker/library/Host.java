@@ -53,6 +53,12 @@ public interface Host {
   /** Says that a collection answers {@code call} that it already has {@code key}. */
   void finds(Val key, Op.Call call);
 
+  /**
+   * Notes that a lookup in memory finds nothing, since the call at {@code removal} has taken its
+   * entry.
+   */
+  void misses(Val key, Site removal, Op.Call call);
+
   /** Says that {@code call} ends a failure, as a {@code catch} does that does not rethrow. */
   void handled(Op.Call call);
 

@@ -69,6 +69,11 @@ final class Unknowns {
     return switch (call.method()) {
       case "isEmpty" -> answer.not();
       case "orElse" -> isNothing(call.argument(0)) ? answer : decided(answer, call);
+      // The elements that the search has found are those of this record.
+      case "contains", "containsKey" ->
+          answer.is(Data.YES) && Data.of("", call.arguments()).records() == answer.records()
+              ? answer
+              : null;
       // An iterator needs a position, or a loop over it would not end.
       case "iterator" -> null;
       default ->

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.checker.library;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.eoslint.analyzer.checker.value.Aggregate;
+import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.Failure;
 import dev.eoslint.analyzer.checker.value.PendingResult;
 import dev.eoslint.analyzer.checker.value.Publisher;
@@ -34,6 +35,11 @@ public final class Values {
     Table table = new Table(false);
     entries.forEach(table::put);
     return table;
+  }
+
+  /** Returns a map or set that other code fills. */
+  public static Val filledElsewhere(Data content) {
+    return new WaitingEntries(content);
   }
 
   /** Returns the content of a modelled map, in its order. */

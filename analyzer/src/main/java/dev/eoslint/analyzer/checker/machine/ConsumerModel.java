@@ -189,6 +189,7 @@ final class ConsumerModel {
 
   void delivers(List<Rec> records, Site site) {
     machine.loadedRows.noteDelivery(setOf(records));
+    machine.stores.noteDelivery(setOf(records));
     deliveries++;
     if (!records.isEmpty()) {
       machine.log(RunEvent.Kind.DELIVERED, site, setOf(records));

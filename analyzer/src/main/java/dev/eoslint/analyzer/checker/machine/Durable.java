@@ -29,9 +29,15 @@ public record Durable(List<Integer> committed, List<Integer> stored, Map<Key, Ro
    * @param fields the parts of the record that it holds
    * @param affixed whether a constant text is joined to one of them
    * @param write the call that did it
+   * @param insertions the rows that it stands for; empty if the code has only changed one
    */
   public record Row(
-      Step.Change change, long fields, boolean affixed, Map<String, Val> columns, Site write) {}
+      Step.Change change,
+      long fields,
+      boolean affixed,
+      Map<String, Val> columns,
+      Site write,
+      Set<Insertion> insertions) {}
 
   /** Returns this state without the rows of one record. */
   public Durable without(int record) {

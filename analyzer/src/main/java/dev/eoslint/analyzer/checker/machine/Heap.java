@@ -33,6 +33,12 @@ final class Heap {
 
   private final Map<Val, Site> stored = new HashMap<>();
 
+  /**
+   * The constants that the code has stored over data or loaded from a row, by the name of their
+   * field.
+   */
+  private final Map<String, Val> statuses = new HashMap<>();
+
   Heap(Machine machine) {
     this.machine = machine;
   }
@@ -71,7 +77,9 @@ final class Heap {
     } else if (owner instanceof Val.Offset) {
       return Optional.of(owner);
     } else if (owner instanceof Data data && machine.loadedRows.isLoaded(data)) {
-      return Optional.of(machine.loadedRows.column(data, slot));
+      Val column = machine.loadedRows.column(data, slot);
+      noteStatus(slot, column);
+      return Optional.of(column);
     }
     boolean ambientOwner =
         owner instanceof Instance
@@ -84,6 +92,8 @@ final class Heap {
     Data unknown = new Data(0, 0, 0, field.slot().hashCode());
     if (memory == null) {
       return field.known() == null ? unknown : Evaluator.valueOf(field.known());
+    } else if (memory.sharing() == Memory.Sharing.FILLED) {
+      return Values.filledElsewhere(unknown);
     } else if (memory.initial() == null) {
       return memory.sharing() == Memory.Sharing.SIGNAL ? unknown.with(Data.SIGNAL) : unknown;
     }
@@ -119,8 +129,28 @@ final class Heap {
     if (owner instanceof Data data && machine.loadedRows.isLoaded(data)) {
       machine.loadedRows.setColumn(data, slot, value);
     } else if (ofData(owner, slot).isEmpty()) {
-      fieldsOf(owner, slot).put(slot, value);
+      Val before = fieldsOf(owner, slot).put(slot, value);
+      if (before instanceof Data data && data.records() != 0) {
+        noteStatus(slot, value);
+      }
     }
+  }
+
+  private void noteStatus(Slot field, Val value) {
+    if (value instanceof Val.Literal && !value.equals(Val.NULL)) {
+      statuses.put(field.name(), value);
+    }
+  }
+
+  /**
+   * Returns whether an object carries a status between a domain object and its row, as their
+   * builders do.
+   */
+  boolean carriesStatus(Val value) {
+    return !statuses.isEmpty()
+        && value instanceof Instance object
+        && object.fields.entrySet().stream()
+            .anyMatch(field -> field.getValue().equals(statuses.get(field.getKey().name())));
   }
 
   /** Returns whether a field holds more than a cache of what no record bears on. */

@@ -119,6 +119,14 @@ record LibraryHost(Machine machine) implements Host {
   }
 
   @Override
+  public void misses(Val key, Site removal, Op.Call call) {
+    int records = Data.of("", key).records();
+    machine.log(
+        new RunEvent(
+            RunEvent.Kind.FOUND, call.site(), records, null, RunEvent.Detail.REMOVED, removal));
+  }
+
+  @Override
   public void handled(Op.Call call) {
     machine.log(RunEvent.Kind.CAUGHT, call.site(), machine.thread.records);
     machine.log(RunEvent.Kind.HANDLED, call.site(), machine.thread.records);

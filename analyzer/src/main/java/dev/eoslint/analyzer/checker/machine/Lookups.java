@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,7 +82,13 @@ final class Lookups {
     if (changesOnRetry(key)) {
       machine.doubt(step.site(), Run.Doubt.KEY_OF_COPY);
     }
-    Optional<Row> row = find(check.store(), key, step, state);
+    Optional<Row> row =
+        find(
+            check.store(),
+            key,
+            step,
+            state,
+            found -> check.byState() || mayMean(step, rows, found));
     machine.loadedRows.load(check.store(), answer, row);
     boolean gone = row.filter(found -> found.change() == Change.DELETE).isPresent();
     if (check.claims()) {
@@ -110,9 +117,14 @@ final class Lookups {
     } else if (check.byState()
         || row.get().change() == Change.UPDATE
         || Integer.bitCount(key.records()) > 1) {
-      return check.guards() || check.byState() ? answer.with(Data.CHANGED) : answer;
+      return check.guards() ? answer.with(Data.CHANGED) : answer;
     }
     return answer.with(Data.YES | (check.guards() && !check.column().isEmpty() ? Data.CHANGED : 0));
+  }
+
+  private static boolean mayMean(Step lookup, List<List<Val>> operands, Row row) {
+    return row.insertions().isEmpty()
+        || row.insertions().stream().anyMatch(each -> each.mayBeFoundBy(lookup, operands));
   }
 
   /** What a relay writes takes a row out of its query, whatever the query is called. */
@@ -138,7 +150,7 @@ final class Lookups {
   }
 
   /** A key that is only an offset is the same for records of different partitions. */
-  Optional<Row> find(String store, Data key, Step step, Durable state) {
+  Optional<Row> find(String store, Data key, Step step, Durable state, Predicate<Row> meant) {
     if ((key.is(Data.RANDOM) && key.fields() == 0) || isOfCopy(key)) {
       return Optional.empty();
     }
@@ -148,7 +160,7 @@ final class Lookups {
       boolean sharesKey =
           key.fields() == Data.OFFSET && own.size() == 1 && own.get(0).offset() == other.offset();
       Row row = same || sharesKey ? read(new Durable.Key(store, other.index()), state) : null;
-      if (row != null && matches(key, row)) {
+      if (row != null && matches(key, row) && meant.test(row)) {
         RunEvent.Detail by = same ? RunEvent.Detail.NONE : RunEvent.Detail.BY_OTHER_RECORD;
         machine.log(
             new RunEvent(RunEvent.Kind.FOUND, step.site(), key.records(), step, by, row.write()));

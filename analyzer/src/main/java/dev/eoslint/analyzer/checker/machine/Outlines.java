@@ -9,7 +9,7 @@ import java.util.List;
 /**
  * Decides whether the simulator can save time by running a method's summary, its {@link Outline},
  * in place of its body. It cannot if the call passes something that the search knows exactly: a
- * buffer, flag, future, function, offset, failure or the answer of a duplicate check.
+ * buffer, flag, future, function, offset, failure, a new status or the answer of a duplicate check.
  */
 final class Outlines {
 
@@ -50,6 +50,7 @@ final class Outlines {
     boolean keepsRecords = machine.program.code().usesOffsets();
     return operand instanceof Val.Composite
         ? !outline.changes()
+            && !machine.heap.carriesStatus(operand)
             && isData(operand, keepsRecords, DEEPEST)
             && Data.of("", operand).records() != 0
         : !(operand.equals(Val.NULL) || operand.equals(Val.TRUE) || operand.equals(Val.FALSE))

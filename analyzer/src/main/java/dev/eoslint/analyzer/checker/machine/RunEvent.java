@@ -73,6 +73,8 @@ public record RunEvent(
     /** No step has failed in the {@code try}, so the code has thrown for a reason of its own. */
     WITHOUT_FAILURE,
     BY_OTHER_RECORD,
+    /** What the check finds is that its entry is gone. */
+    REMOVED,
     /** The task has ended normally before any offset was committed, so it leaves no work undone. */
     IN_TIME,
     /** The outcome of the condition is assumed. */

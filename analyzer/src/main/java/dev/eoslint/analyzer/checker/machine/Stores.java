@@ -14,9 +14,13 @@ import dev.eoslint.analyzer.knowledge.library.Exceptions;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -28,6 +32,7 @@ final class Stores {
 
   private final Machine machine;
 
+  private final Map<Durable.Key, Set<Insertion>> insertedInDelivery = new HashMap<>();
   private Val requestKey = Val.NULL;
 
   Stores(Machine machine) {
@@ -172,14 +177,6 @@ final class Stores {
       // The row may be a mark, by which a handler or a retry can tell how far the work has got.
       machine.startSection();
     }
-    if (write.change() == Change.INSERT_UNIQUE
-        && machine
-            .lookups
-            .find(write.store(), operands.withRecords(1 << record.index()), step, state)
-            .filter(row -> row.change() != Change.DELETE)
-            .isPresent()) {
-      throw new Thrown(duplicateKey(step));
-    }
     Map<String, Val> columns = machine.loadedRows.columnsAt(key);
     machine.run.fieldsWalked += columns.size();
     rows.stream()
@@ -195,6 +192,14 @@ final class Stores {
                     || value instanceof Val.Literal
                     || value instanceof Val.Num
                     || value instanceof Val.Offset));
+    Set<Insertion> insertions = new HashSet<>(before == null ? Set.of() : before.insertions());
+    if (write.change() == Change.INSERT_UNIQUE || write.change() == Change.PUT) {
+      Insertion insertion = Insertion.of(step, columns);
+      if (write.change() == Change.INSERT_UNIQUE) {
+        rejectDuplicate(insertion, key, operands, state);
+      }
+      insertions.add(insertion);
+    }
     Change change =
         before != null && before.change() != Change.DELETE && write.change() == Change.UPDATE
             ? before.change()
@@ -205,8 +210,32 @@ final class Stores {
             operands.fields() | (before == null ? 0 : before.fields()),
             operands.is(Data.AFFIXED) || (before != null && before.affixed()),
             columns,
-            step.site());
+            step.site(),
+            insertions);
     return durable -> durable.writing(key, row);
+  }
+
+  /** Two inserts of one delivery are of different rows, or no delivery could ever succeed. */
+  private void rejectDuplicate(Insertion insertion, Durable.Key key, Data operands, Durable state) {
+    Set<Insertion> siblings = insertedInDelivery.computeIfAbsent(key, first -> new HashSet<>());
+    siblings.add(insertion);
+    Predicate<Row> sameRow =
+        row ->
+            row.insertions().isEmpty()
+                || row.insertions().contains(insertion)
+                || !siblings.containsAll(row.insertions());
+    if (machine
+        .lookups
+        .find(
+            key.store(), operands.withRecords(1 << key.record()), insertion.call(), state, sameRow)
+        .filter(row -> row.change() != Change.DELETE)
+        .isPresent()) {
+      throw new Thrown(duplicateKey(insertion.call()));
+    }
+  }
+
+  void noteDelivery(int records) {
+    insertedInDelivery.keySet().removeIf(key -> (records & (1 << key.record())) != 0);
   }
 
   /**

@@ -17,6 +17,8 @@ public record Memory(@Nullable Op initial, Sharing sharing) {
     /** It sets this boolean, as a shutdown hook or a {@code stop()} method does. */
     SIGNAL,
     /** It takes the elements out of this list or queue, on another thread or at a later time. */
-    DRAINED
+    DRAINED,
+    /** It fills this map or set, from which the program only takes entries. */
+    FILLED
   }
 }

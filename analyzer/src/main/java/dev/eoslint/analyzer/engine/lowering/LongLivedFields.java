@@ -112,6 +112,8 @@ final class LongLivedFields {
     } else if (container && isDrained(type, uses, outside)) {
       Op empty = initial.or(() -> InitialValues.empty(field)).orElse(null);
       return Optional.of(new Memory(empty, Memory.Sharing.DRAINED));
+    } else if (container && isFilled(type, uses, outside)) {
+      return Optional.of(new Memory(null, Memory.Sharing.FILLED));
     }
     boolean lent = passedOn.contains(slot) && initial.filter(Op.Call.class::isInstance).isPresent();
     if (mutated.contains(slot) && outside.stream().noneMatch(LongLivedFields::adds)) {
@@ -154,6 +156,14 @@ final class LongLivedFields {
     return name.contains("Blocking")
         || outside.stream()
             .anyMatch(use -> takes(use) || (empties(use) && isReadBeside(use, outside)));
+  }
+
+  private boolean isFilled(JavaType type, List<Use> uses, List<Use> outside) {
+    List<Use> inside = uses.stream().filter(use -> sites.contains(use.site())).toList();
+    return (type.simpleName().endsWith("Map") || type.simpleName().endsWith("Set"))
+        && outside.stream().anyMatch(LongLivedFields::adds)
+        && inside.stream().noneMatch(LongLivedFields::adds)
+        && inside.stream().anyMatch(use -> use.action().equals("remove"));
   }
 
   private static boolean isReadBeside(Use emptying, List<Use> uses) {
