@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.FlowTrait;
 import dev.eoslint.analyzer.model.Grounds;
+import dev.eoslint.analyzer.model.RetryContext;
 import dev.eoslint.analyzer.model.Review;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Suspect;
@@ -49,6 +50,7 @@ public final class FlowFact implements Frame.Processing {
   private final Set<DeadBranch> deadBranches = new LinkedHashSet<>();
   private final Set<UsedGuess> guesses = new LinkedHashSet<>();
   private final Set<FlowTrait> unsearched = EnumSet.noneOf(FlowTrait.class);
+  private RetryContext retries = RetryContext.NONE;
   private Optional<Flow.PlugIn> plugIn = Optional.empty();
 
   /** A {@link Flow.Output} whose producer has not been assembled into the model yet. */
@@ -259,6 +261,10 @@ public final class FlowFact implements Frame.Processing {
     unsearched.addAll(traits);
   }
 
+  public void retriesIn(RetryContext context) {
+    retries = context;
+  }
+
   public Review review() {
     return new Review(
         List.copyOf(walked),
@@ -267,6 +273,7 @@ public final class FlowFact implements Frame.Processing {
         guesses.stream()
             .sorted(Comparator.comparing(UsedGuess::site).thenComparing(UsedGuess::id))
             .toList(),
-        unsearched);
+        unsearched,
+        retries);
   }
 }

@@ -40,10 +40,11 @@ final class Counterexamples {
   }
 
   /** Listeners that share a helper each have a run of their own through it. */
-  private Counterexample of(Problem problem) {
+  private Counterexample of(Problem problem, RuleInfo rule) {
     return FlowPlaces.closestTo(problem, byCause.getOrDefault(problem.site(), List.of())).stream()
         .flatMap(Counterexamples::shownIn)
         .filter(weakness -> weakness.site().equals(problem.site()))
+        .filter(weakness -> !rule.showsDuplicate() || weakness.harm() != Grounds.Harm.LOSS)
         .map(Grounds.Weakness::counterexample)
         .findFirst()
         .orElse(Counterexample.NONE);
@@ -58,7 +59,7 @@ final class Counterexamples {
         .map(
             problem ->
                 problem.counterexample().isEmpty()
-                    ? problem.withCounterexample(of(problem))
+                    ? problem.withCounterexample(of(problem, info))
                     : problem)
         .toList();
   }

@@ -60,6 +60,8 @@ public record IdempotencyEvidence(
     /**
      * Never accepted: each retry fails on the effect, and so never completes the work at the site.
      */
-    BLOCKED_WORK
+    BLOCKED_WORK,
+    /** Never accepted: no simulated redelivery was stopped by the duplicate check at the site. */
+    UNCONFIRMED_CHECK
   }
 }

@@ -11,13 +11,15 @@ import java.util.Set;
  * @param deadBranches the code with work that it is taken never to run
  * @param guesses what it has guessed from names, in the order of their sites
  * @param unsearched the traits of a flow that the run did not search; empty if it did
+ * @param retries what the advice on its retries has to allow for
  */
 public record Review(
     List<Site> code,
     List<Suspect> suspects,
     List<DeadBranch> deadBranches,
     List<UsedGuess> guesses,
-    @Internal Set<FlowTrait> unsearched) {
+    @Internal Set<FlowTrait> unsearched,
+    @Internal RetryContext retries) {
 
   /** That of a flow without code. */
   public static final Review NONE = new Review(List.of(), List.of());
@@ -29,6 +31,17 @@ public record Review(
     deadBranches = List.copyOf(deadBranches);
     guesses = List.copyOf(guesses);
     unsearched = Set.copyOf(unsearched);
+  }
+
+  /** Creates one whose retries need no special advice. */
+  @Internal
+  public Review(
+      List<Site> code,
+      List<Suspect> suspects,
+      List<DeadBranch> deadBranches,
+      List<UsedGuess> guesses,
+      Set<FlowTrait> unsearched) {
+    this(code, suspects, deadBranches, guesses, unsearched, RetryContext.NONE);
   }
 
   /** Creates that of a flow that was searched. */

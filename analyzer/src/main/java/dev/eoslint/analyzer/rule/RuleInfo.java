@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.rule;
 
 import dev.eoslint.analyzer.model.EvidenceClass;
+import dev.eoslint.analyzer.model.Internal;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -51,6 +52,13 @@ public @interface RuleInfo {
    * that of a verdict's weakness at the same place.
    */
   boolean showsFailure() default false;
+
+  /**
+   * Returns whether its problems are duplicates, so that a loss at the same place tells nothing
+   * about them.
+   */
+  @Internal
+  boolean showsDuplicate() default false;
 
   /**
    * Returns the evidence classes that its problems can have, of which the first that applies

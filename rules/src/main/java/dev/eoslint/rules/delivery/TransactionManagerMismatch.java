@@ -1,6 +1,8 @@
 package dev.eoslint.rules.delivery;
 
+import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.DeliveryHazard;
+import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Confidence;
@@ -10,6 +12,7 @@ import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.hazard.SendProblems;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -40,10 +43,23 @@ public final class TransactionManagerMismatch implements Rule {
                     method
                         .write()
                         .map(write -> kafkaOnly(method.site(), write))
-                        .orElseGet(() -> ambiguous(method.site())));
+                        .orElseGet(
+                            () ->
+                                ambiguous(method.site())
+                                    .withCause(moduleAt(method.site(), application))));
     return Stream.concat(
             unnamed, SendProblems.stray(application, DeliveryHazard.StraySend.Reason.OTHER_FACTORY))
         .toList();
+  }
+
+  /** One primary bean settles all annotations of a module. */
+  private static String moduleAt(Site annotation, KafkaApplication application) {
+    return application.flows().stream()
+        .map(Flow::module)
+        .filter(module -> module.contains(annotation.file()))
+        .map(ApplicationModule::root)
+        .max(Comparator.comparingInt(String::length))
+        .orElse(annotation.file());
   }
 
   private static Problem kafkaOnly(Site annotation, Site write) {
@@ -63,7 +79,6 @@ public final class TransactionManagerMismatch implements Rule {
             "@Transactional names no manager, but both the database and Kafka have one.")
         .withWhy("Neither is primary, so each call throws NoUniqueBeanDefinitionException.")
         .withFix(
-            "Name the database manager's bean, as in Spring's"
-                + " @Transactional(\"transactionManager\").");
+            "Mark the database's manager @Primary, or name its bean in each annotation, as in Spring's @Transactional(\"transactionManager\").");
   }
 }

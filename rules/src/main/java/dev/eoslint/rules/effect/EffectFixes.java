@@ -17,6 +17,10 @@ enum EffectFixes {
   FOR_RECORD(
       "event",
       "Use an id that is unique per event, or topic-partition-offset; the record key usually is not unique."),
+  /** For a listener with retry topics. */
+  FOR_COPIED_RECORD(
+      "event",
+      "Use a unique id from the event itself: its offset changes on a retry topic, and the record key usually is not unique."),
   /** For code that can run without a record, as in a REST endpoint or a scheduled job. */
   FOR_OPERATION(
       "operation",
@@ -54,7 +58,18 @@ enum EffectFixes {
             .map(flow -> flow.origin().kind())
             .toList();
     boolean consumes = !callers.isEmpty() || commitsOffsets;
-    return consumes && !callers.contains(Flow.Kind.PRODUCER) ? FOR_RECORD : FOR_OPERATION;
+    return consumes && !callers.contains(Flow.Kind.PRODUCER)
+        ? forRecord(effect, application)
+        : FOR_OPERATION;
+  }
+
+  static EffectFixes forRecord(Site effect, KafkaApplication application) {
+    return application.flows().stream()
+            .filter(flow -> flow.review().retries().copiesRecord())
+            .flatMap(flow -> flow.review().code().stream())
+            .anyMatch(code -> code.contains(effect))
+        ? FOR_COPIED_RECORD
+        : FOR_RECORD;
   }
 
   static boolean takesKey(EffectKind kind) {

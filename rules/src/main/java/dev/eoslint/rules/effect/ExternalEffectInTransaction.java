@@ -35,9 +35,10 @@ import java.util.stream.Stream;
     since = "0.1.0",
     severity = Severity.WARNING,
     infoIf =
-        "a database write is deduplicated only in another system, a unique key fails a retry that has no other work to do, only a crash gets a retry past a duplicate check, or only a name suggests that a call can be repeated",
+        "a database write is deduplicated only in another system, a unique key fails a retry that has no other work to do, only a crash gets a retry past a duplicate check, a check could not be confirmed, a call may only undo another, or only a name suggests that a call can be repeated",
     confidence = Confidence.HIGH,
     showsFailure = true,
+    showsDuplicate = true,
     evidence = {EvidenceClass.UNKNOWN_CALL, EvidenceClass.CONDITION},
     tags = {"transactions", "effects", "idempotency"})
 @Needs(FlowTrait.TRANSACTION)
@@ -79,7 +80,7 @@ public final class ExternalEffectInTransaction implements Rule {
           .forEach(problem -> problems.add(assumedIn(transaction, problem)));
     }
     inCallbacks(application).forEach(problems::add);
-    return problems;
+    return Compensations.of(application).fit(problems);
   }
 
   private static Problem assumedIn(EvidentTransaction transaction, Problem problem) {
@@ -122,7 +123,11 @@ public final class ExternalEffectInTransaction implements Rule {
             effect ->
                 effect.repetition() == Effect.Repetition.ADDS_ANOTHER_EFFECT
                     && !judged.contains(effect.site()))
-        .flatMap(effect -> IN_CALLBACK.problem(effect).stream());
+        .flatMap(
+            effect ->
+                IN_CALLBACK
+                    .problem(effect, EffectFixes.forRecord(effect.site(), application))
+                    .stream());
   }
 
   private static boolean isStartedByListener(Effect effect, Flow flow) {

@@ -47,6 +47,7 @@ import java.util.stream.Stream;
         "the effect is a nonessential call such as an alert or a request that seems repeatable, or a database write is deduplicated only in another system",
     confidence = Confidence.MEDIUM,
     showsFailure = true,
+    showsDuplicate = true,
     evidence = {
       EvidenceClass.REPEATED_WRITE,
       EvidenceClass.REPEATED_REQUEST,
@@ -76,7 +77,7 @@ public final class ExternalEffectWithoutIdempotencyKey implements Rule {
             .map(Suspect::site)
             .toList();
     for (Pipeline pipeline : application.pipelines()) {
-      Stream.concat(calls(pipeline), inserts(pipeline, handlers))
+      Stream.concat(calls(pipeline, application), inserts(pipeline, handlers, application))
           .filter(any -> !skipsOnRestart(pipeline, application))
           .map(problem -> problem.withRelated(pipeline.entry(), "reads the records"))
           .forEach(problems::add);
@@ -89,7 +90,7 @@ public final class ExternalEffectWithoutIdempotencyKey implements Rule {
             .filter(flaw -> !unprotected.contains(flaw.site()))
             .map(flaw -> withFixForItsStore(flaw, application))
             .forEach(problems::add);
-    return problems;
+    return Compensations.of(application).fit(problems);
   }
 
   /**
@@ -103,7 +104,10 @@ public final class ExternalEffectWithoutIdempotencyKey implements Rule {
         .findFirst()
         .map(
             effect ->
-                flaw.withFix(EffectFixes.FOR_RECORD.of(effect) + " " + SettingsEntry.of(effect)))
+                flaw.withFix(
+                    EffectFixes.forRecord(effect.site(), application).of(effect)
+                        + " "
+                        + SettingsEntry.of(effect)))
         .orElse(flaw);
   }
 
@@ -119,13 +123,14 @@ public final class ExternalEffectWithoutIdempotencyKey implements Rule {
    * The statements or requests of one method that a retry repeats for the same reason share a
    * finding.
    */
-  private static Stream<Problem> calls(Pipeline pipeline) {
+  private static Stream<Problem> calls(Pipeline pipeline, KafkaApplication application) {
     return pipeline.effects().stream()
         .filter(effect -> !effect.kind().oftenMeantAtLeastOnce())
         .flatMap(
             effect ->
                 EFFECTS
-                    .problemWithoutTransaction(effect)
+                    .problemWithoutTransaction(
+                        effect, EffectFixes.forRecord(effect.site(), application))
                     .map(problem -> problem.withCause(causeOf(effect, problem)))
                     .stream());
   }
@@ -150,7 +155,8 @@ public final class ExternalEffectWithoutIdempotencyKey implements Rule {
   }
 
   /** One duplicate check covers all objects that a consumer saves, so they share a finding. */
-  private static Stream<Problem> inserts(Pipeline pipeline, List<Site> handlers) {
+  private static Stream<Problem> inserts(
+      Pipeline pipeline, List<Site> handlers, KafkaApplication application) {
     List<Effect> saves =
         pipeline.effects().stream()
             .filter(
@@ -163,7 +169,9 @@ public final class ExternalEffectWithoutIdempotencyKey implements Rule {
             .allMatch(
                 effect -> SideWork.of(effect).isPresent() || recordsFailure(effect, handlers));
     return saves.stream()
-        .flatMap(effect -> EFFECTS.problem(effect).stream())
+        .flatMap(
+            effect ->
+                EFFECTS.problem(effect, EffectFixes.forRecord(effect.site(), application)).stream())
         .map(problem -> problem.withMitigationIf(sideWork, Mitigation.SIDE_WORK))
         .map(problem -> problem.withCause(pipeline.entry()));
   }

@@ -32,7 +32,11 @@ public record RepeatedEffects(String where, String cause) {
 
   /** Returns the same for code outside of Kafka transactions, where less may be at stake. */
   public Optional<Problem> problemWithoutTransaction(Effect effect) {
-    return problem(effect)
+    return problemWithoutTransaction(effect, EffectFixes.FOR_RECORD);
+  }
+
+  Optional<Problem> problemWithoutTransaction(Effect effect, EffectFixes fixes) {
+    return problem(effect, fixes)
         .map(
             problem ->
                 problem.withMitigationIf(SideWork.of(effect).isPresent(), Mitigation.SIDE_WORK))

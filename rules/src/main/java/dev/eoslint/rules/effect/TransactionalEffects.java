@@ -54,7 +54,12 @@ public record TransactionalEffects(RepeatedEffects wording) {
         .or(() -> wording.problem(effect, fixes))
         .or(
             () ->
-                pastCheck(effect, Kind.LATE_MARK, "is repeated after a crash", fixes)
+                pastCheck(
+                        effect,
+                        Kind.UNCONFIRMED_CHECK,
+                        "may be repeated in spite of its check",
+                        fixes)
+                    .or(() -> pastCheck(effect, Kind.LATE_MARK, "is repeated after a crash", fixes))
                     .map(problem -> problem.withSeverity(Severity.INFO)));
   }
 

@@ -71,12 +71,25 @@ public final class ProvenHarms {
         .filter(harm -> !worded.contains(harm.site()))
         .forEach(
             harm -> problems.add(advice.fit(HarmTexts.problem(harm), harm).withPath(harm.path())));
-    return withCauses(problems.stream().map(this::withEvidence).toList());
+    RetryAdvice retries = RetryAdvice.of(application);
+    return withCauses(
+        problems.stream()
+            .map(problem -> forRetries(problem, retries))
+            .map(this::withEvidence)
+            .toList());
   }
 
   /** Returns whether the pipeline analysis has decided on a harm at {@code site}. */
   public boolean isAt(Site site) {
     return weighedBySite.containsKey(site);
+  }
+
+  private Problem forRetries(Problem problem, RetryAdvice advice) {
+    return harms.stream()
+        .filter(harm -> harm.site().equals(problem.site()))
+        .findFirst()
+        .map(harm -> advice.fit(problem, harm))
+        .orElse(problem);
   }
 
   private Problem withEvidence(Problem problem) {

@@ -93,7 +93,14 @@ record EffectItems(KafkaApplication application, MainFindings findings) {
   private Stream<CheckedItem> of(Effect effect) {
     Site site = inOwnCode(effect);
     Optional<IdempotencyEvidence> guard =
-        effect.evidence().stream().filter(IdempotencyEvidence::accepted).findFirst();
+        effect.evidence().stream()
+            .filter(IdempotencyEvidence::accepted)
+            .findFirst()
+            .filter(
+                any ->
+                    effect.evidence().stream()
+                        .noneMatch(
+                            each -> each.kind() == IdempotencyEvidence.Kind.UNCONFIRMED_CHECK));
     boolean understood =
         effect.basis() == Effect.Basis.CODE || effect.basis() == Effect.Basis.SCHEMA_WITHOUT_KEY;
     Finding finding =

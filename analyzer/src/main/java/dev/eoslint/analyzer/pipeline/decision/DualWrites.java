@@ -26,6 +26,14 @@ import java.util.Optional;
  * Kafka has the record.
  */
 record DualWrites(FlowCode code, Search search) {
+  /**
+   * Sending first is right for a relay, but here it would announce a change that may never be made.
+   */
+  private static final Explanation CHANGE_BEFORE_COMMIT =
+      Explanation.of(
+          "Database change commits before the Kafka transaction that announces it.",
+          "If the Kafka commit fails, the change stays. A repeated call finds it and sends nothing.",
+          "Send the record also when the change is already there, and have the caller retry. Or store the record in the same database transaction, and let a job send it.");
 
   /** The send announces a change, and nothing after it records whether that has happened. */
   boolean followsWrite(Violation lost) {
@@ -62,14 +70,14 @@ record DualWrites(FlowCode code, Search search) {
   private static DeliveryHazard hazard(Violation lost, TracedStep send, TracedStep mark) {
     boolean transactional =
         lost.step().action() instanceof Send how && how.binding() != Binding.NONE;
+    // Only a relay looks for its rows again. Any other sender has an ordinary dual write.
+    boolean relay =
+        Relays.isRelay(send)
+            || (!send.queries().isEmpty()
+                && send.frame().entered().get(0).declaration().parameters().isEmpty());
     if (send.follows(mark)
         && send.transactions().database().isEmpty()
         && !(transactional && !mark.transactions().kafka().isEmpty())) {
-      // Only a relay looks for its rows again. Any other sender has an ordinary dual write.
-      boolean relay =
-          Relays.isRelay(send)
-              || (!send.queries().isEmpty()
-                  && send.frame().entered().get(0).declaration().parameters().isEmpty());
       return new SplitWrite(
           send.site(),
           send.topic(),
@@ -85,7 +93,9 @@ record DualWrites(FlowCode code, Search search) {
             mark.site(),
             send.site(),
             mark.frame().path(),
-            Producers.explain(send, Mistake.ROW_SETTLED_BEFORE_COMMIT))
+            relay
+                ? Producers.explain(send, Mistake.ROW_SETTLED_BEFORE_COMMIT)
+                : CHANGE_BEFORE_COMMIT)
         : EvidentHarms.unconfirmed(
             send.site(),
             send.topic(),

@@ -33,6 +33,9 @@ import java.util.Optional;
 public record Effects(FlowCode code, Search search, FlowFacts flows) {
 
   public void addTo(FlowFact flow) {
+    if (!code.onlyProduces()) {
+      flow.retriesIn(new RetrySurvey(code, search).find());
+    }
     if (code.isTransactional()) {
       new LateMarks(code, search).addTo(flows);
     }
@@ -48,6 +51,9 @@ public record Effects(FlowCode code, Search search, FlowFacts flows) {
     }
     if (code.isTransactional() && !code.onlyProduces()) {
       new BlockedRetries(code, search).addTo(flows);
+      if (search.pipeline().isPresent()) {
+        new UnconfirmedChecks(code, search).addTo(flows);
+      }
     }
   }
 

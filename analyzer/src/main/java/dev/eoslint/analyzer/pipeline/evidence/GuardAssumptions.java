@@ -99,7 +99,9 @@ record GuardAssumptions(FlowCode code, Effect effect, Event event) {
                     Grounds.Doubt.DUPLICATE,
                     insert.site(),
                     "The key of this write is not seen to come from the record, so a retry may use another.",
-                    "Fill the key from the record: an event id, or topic-partition-offset."));
+                    code.trace().handling().retriesCopies()
+                        ? "Fill the key with an id from the event."
+                        : "Fill the key from the record: an event id, or topic-partition-offset."));
   }
 
   private Stream<Grounds> uniqueKeys(List<Step.Check> checks) {

@@ -179,6 +179,13 @@ public final class Search {
         .findFirst();
   }
 
+  /** Returns whether a run has got to an effect, and none has repeated it for a finished record. */
+  public boolean skipsRedelivery(Event effect) {
+    return reaches(effect)
+        && violationsOf(effect)
+            .noneMatch(each -> each.cause() == Violation.Cause.REDELIVERED && !defeatsGuard(each));
+  }
+
   /** Returns the name of the call at {@code site}, for people. */
   public String nameAt(Site site) {
     return reachedAt(site).map(Step::name).findFirst().orElse("contains");
@@ -196,6 +203,19 @@ public final class Search {
             step ->
                 violation.cause().loses() && !code.has(event -> event.site().equals(step.site())))
         .findFirst();
+  }
+
+  /**
+   * Returns whether the call at {@code site} deletes from a store, or from a collection in memory.
+   */
+  public boolean removesAt(Site site) {
+    return !code.trace().recording().visits(site, "remove").isEmpty()
+        || reachedAt(site)
+            .anyMatch(
+                step ->
+                    step.action() instanceof Step.Access access
+                        && access.write() != null
+                        && access.write().change() == Step.Change.DELETE);
   }
 
   private boolean isSeek(Site site) {

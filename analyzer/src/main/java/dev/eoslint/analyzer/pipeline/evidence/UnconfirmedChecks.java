@@ -1,0 +1,53 @@
+package dev.eoslint.analyzer.pipeline.evidence;
+
+import dev.eoslint.analyzer.facts.Event;
+import dev.eoslint.analyzer.facts.FlowFacts;
+import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.IdempotencyEvidence;
+import dev.eoslint.analyzer.pipeline.program.Accesses;
+import dev.eoslint.analyzer.pipeline.program.FlowCode;
+import dev.eoslint.analyzer.pipeline.search.Search;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds the effects that only a duplicate check clears, although the search has not seen it stop a
+ * redelivery.
+ */
+record UnconfirmedChecks(FlowCode code, Search search) {
+  void addTo(FlowFacts flows) {
+    code.events(event -> event.what() instanceof Event.Judged)
+        .forEach(
+            event ->
+                Accesses.effectOf(event)
+                    .flatMap(UnconfirmedChecks::checkOf)
+                    .filter(check -> !search.skipsRedelivery(event))
+                    .ifPresent(
+                        check ->
+                            flows.guards(
+                                event.site(), event.frame().path(), doubtOf(check, event))));
+  }
+
+  /** A check whose store is not seen cannot be simulated, and is an assumption of the verdict. */
+  private static Optional<IdempotencyEvidence> checkOf(Effect effect) {
+    List<IdempotencyEvidence> guards =
+        effect.evidence().stream().filter(IdempotencyEvidence::accepted).toList();
+    return guards.stream()
+            .allMatch(
+                each ->
+                    each.kind() == IdempotencyEvidence.Kind.DUPLICATE_CHECK
+                        && each.domain().isPresent())
+        ? guards.stream().findFirst()
+        : Optional.empty();
+  }
+
+  private IdempotencyEvidence doubtOf(IdempotencyEvidence check, Event effect) {
+    return new IdempotencyEvidence(
+        check.site(),
+        search.reaches(effect)
+            ? "the lookup before it was not seen to give a retry another answer"
+            : "eoslint could not simulate the way from the duplicate check to this call",
+        false,
+        IdempotencyEvidence.Kind.UNCONFIRMED_CHECK);
+  }
+}

@@ -1,0 +1,56 @@
+package dev.eoslint.rules.effect;
+
+import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.model.RetryContext;
+import dev.eoslint.analyzer.rule.Problem;
+import dev.eoslint.analyzer.rule.Severity;
+import java.util.List;
+
+/**
+ * Allows for a catch block that undoes a request. With a key alone, the receiver would drop the
+ * retry of a request that has been undone.
+ */
+record Compensations(List<RetryContext.Compensation> all) {
+  private static final String MOVE =
+      "If the catch block undoes the request, move that to where the retries have ended, such as the handler of dead letters. Otherwise a key has the retry dropped after the request was undone. Only then: ";
+
+  static Compensations of(KafkaApplication application) {
+    return new Compensations(
+        application.flows().stream()
+            .flatMap(flow -> flow.review().retries().compensations().stream())
+            .toList());
+  }
+
+  List<Problem> fit(List<Problem> problems) {
+    return problems.stream().map(this::fit).toList();
+  }
+
+  private Problem fit(Problem problem) {
+    List<Effect> undone =
+        all.stream()
+            .filter(each -> each.undo().equals(problem.site()))
+            .map(RetryContext.Compensation::request)
+            .toList();
+    if (undone.isEmpty()
+        && all.stream().noneMatch(each -> each.request().site().equals(problem.site()))) {
+      return problem;
+    }
+    Problem advised =
+        problem.withFix(
+            MOVE + Character.toLowerCase(problem.fix().charAt(0)) + problem.fix().substring(1));
+    // While each attempt makes the request anew, which is reported, each has to undo its own.
+    // Two requests of a general client, such as a RestTemplate, may well go to different services.
+    return !undone.isEmpty()
+            && undone.stream()
+                .allMatch(
+                    request ->
+                        request.isUnguarded()
+                            && request.basis() == Effect.Basis.CODE
+                            && request.declarableType().isPresent())
+        ? advised
+            .withSeverity(Severity.INFO)
+            .withWhy(problem.why() + " It may only undo a request of the same attempt.")
+        : advised;
+  }
+}
