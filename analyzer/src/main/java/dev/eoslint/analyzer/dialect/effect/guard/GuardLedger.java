@@ -138,9 +138,9 @@ public final class GuardLedger {
     Site site = effect.site();
     Frame frame = effect.frame();
     // The evidence is asked for many times, and this part of it walks the code of all callers.
-    Map<Guard, Boolean> known = new HashMap<>();
-    Predicate<Guard> optional =
-        guard -> known.computeIfAbsent(guard, it -> canSkip(it, site, frame));
+    Map<Check, Boolean> known = new HashMap<>();
+    Predicate<Check> optional =
+        check -> known.computeIfAbsent(check, it -> canSkip(it, guards, site, frame));
     Predicate<Check> unmarked = skippedMarks.at(effect);
     return () -> {
       Set<IdempotencyEvidence> evidence = new LinkedHashSet<>(barriers);
@@ -148,7 +148,7 @@ public final class GuardLedger {
       guards.forEach(
           guard ->
               evidence(guard, frame)
-                  .map(found -> covering(found, guard, optional, unmarked))
+                  .map(found -> covering(found, guard.check(), optional, unmarked))
                   .ifPresent(evidence::add));
       return List.copyOf(evidence);
     };
@@ -198,10 +198,9 @@ public final class GuardLedger {
    */
   private IdempotencyEvidence covering(
       IdempotencyEvidence found,
-      Guard guard,
-      Predicate<Guard> optional,
+      Check check,
+      Predicate<Check> optional,
       Predicate<Check> unmarked) {
-    Check check = guard.check();
     if (!found.accepted()) {
       return found;
     } else if (releases.isLock(check)) {
@@ -218,15 +217,18 @@ public final class GuardLedger {
       return rejected(
           found, "'%s' checks for a mark that a rollback callback removes".formatted(check.call()));
     }
-    return optional.test(guard)
+    return optional.test(check)
         ? rejected(found, "'%s' checks for a duplicate on one branch only".formatted(check.call()))
         : found;
   }
 
-  private boolean canSkip(Guard guard, Site effect, Frame atEffect) {
-    Check check = guard.check();
+  private boolean canSkip(Check check, List<Guard> guards, Site effect, Frame atEffect) {
+    boolean requiresRow =
+        guards.stream()
+            .anyMatch(guard -> guard.check().readsSameRowAs(check) && guard.requiresRow());
     Frame atCheck = frames.get(new Place(check.site(), check.path()));
-    return atCheck != null && OptionalBranches.canSkip(guard, atCheck, effect, atEffect);
+    return atCheck != null
+        && OptionalBranches.canSkip(check.site(), requiresRow, atCheck, effect, atEffect);
   }
 
   private static IdempotencyEvidence rejected(IdempotencyEvidence check, String flaw) {

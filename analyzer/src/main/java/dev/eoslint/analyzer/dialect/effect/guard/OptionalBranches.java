@@ -21,7 +21,8 @@ import java.util.stream.Stream;
 public final class OptionalBranches {
   private OptionalBranches() {}
 
-  static boolean canSkip(Guard guard, Frame atCheck, Site effect, Frame atEffect) {
+  static boolean canSkip(
+      Site check, boolean requiresRow, Frame atCheck, Site effect, Frame atEffect) {
     if (atEffect.conditions().containsAll(atCheck.conditions())) {
       return false;
     }
@@ -36,14 +37,14 @@ public final class OptionalBranches {
             .collect(Collectors.toSet());
     // A lookup that demands its row, as that of a cart, is there for its own branch whatever that
     // tests.
-    return CallStack.around(guard.check().site(), atCheck).stream()
+    return CallStack.around(check, atCheck).stream()
         .anyMatch(
             level ->
                 level.statement() instanceof Statement.If branch
                     && branch.whenFalse().isEmpty()
                     && branch.whenTrue().site().contains(level.call())
                     && !returnsAnswer(branch)
-                    && ((guard.requiresRow()
+                    && ((requiresRow
                             && CallStack.around(effect, atEffect).stream()
                                 .noneMatch(outer -> branch.site().contains(outer.call())))
                         || asksParameter(branch.condition(), level))
