@@ -11,10 +11,12 @@ import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.Val;
 import dev.eoslint.analyzer.checker.value.Val.Rec;
 import dev.eoslint.analyzer.knowledge.names.Guess;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -117,9 +119,22 @@ final class Lookups {
     } else if (check.byState()
         || row.get().change() == Change.UPDATE
         || Integer.bitCount(key.records()) > 1) {
-      return check.guards() ? answer.with(Data.CHANGED) : answer;
+      return check.guards() && !needsNoGuess(row.get(), check) ? answer.with(Data.CHANGED) : answer;
     }
     return answer.with(Data.YES | (check.guards() && !check.column().isEmpty() ? Data.CHANGED : 0));
+  }
+
+  /**
+   * A subscriber that is saved after each push stays active unless this run has retired it. And if
+   * the search has followed all changes of an entity, tests of its other fields come out as before.
+   */
+  private static boolean needsNoGuess(Row row, Step.Check check) {
+    Set<String> assigned = row.columns().keySet();
+    return !check.marks().isEmpty()
+        && !assigned.isEmpty()
+        && (check.byState()
+            ? Collections.disjoint(check.marks(), assigned)
+            : assigned.containsAll(check.marks()));
   }
 
   private static boolean mayMean(Step lookup, List<List<Val>> operands, Row row) {

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.checker.program;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Site;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -193,6 +194,7 @@ public record Step(Site site, List<CallStep> path, String name, boolean lazy, Ac
    * @param column the one column that it reads; empty for a whole row
    * @param guards whether the processing writes what it reads, so that a condition on its result
    *     that cannot be computed is taken to go the other way for a repetition
+   * @param marks the fields whose assignment changes what the code finds; empty if any write may
    */
   public record Check(
       String store,
@@ -200,7 +202,18 @@ public record Step(Site site, List<CallStep> path, String name, boolean lazy, Ac
       boolean byState,
       boolean scalar,
       String column,
-      boolean guards) {
+      boolean guards,
+      Set<String> marks) {
+    public Check(
+        String store,
+        boolean claims,
+        boolean byState,
+        boolean scalar,
+        String column,
+        boolean guards) {
+      this(store, claims, byState, scalar, column, guards, Set.of());
+    }
+
     /** Returns whether the table or key space is known, and not only the kind of system. */
     public boolean hasNamedStore() {
       return !store.endsWith(":");

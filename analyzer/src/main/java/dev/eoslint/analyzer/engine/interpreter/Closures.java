@@ -58,6 +58,18 @@ record Closures(Interpreter interpreter) {
   /** Runs what {@code closure} refers to. */
   AbstractValue run(
       AbstractValue closure, List<AbstractValue> arguments, ExecutionContext at, Timing timing) {
+    return run(closure, arguments, at, timing, false);
+  }
+
+  /**
+   * As above; {@code wrapped} says that the code uses the result of the unknown call that runs it.
+   */
+  AbstractValue run(
+      AbstractValue closure,
+      List<AbstractValue> arguments,
+      ExecutionContext at,
+      Timing timing,
+      boolean wrapped) {
     boolean detached = timing == Timing.ELSEWHERE || timing == Timing.UNKNOWN;
     if (timing == Timing.IN_PLACE) {
       return apply(closure, arguments, at);
@@ -92,7 +104,7 @@ record Closures(Interpreter interpreter) {
               closure,
               orGuessed(arguments, closure, at),
               new ExecutionContext(path, elsewhere, ends));
-      if (timing == Timing.UNKNOWN && path.isReachable() && QueryDecisions.isAnswer(result, path)) {
+      if (wrapped && path.isReachable() && QueryDecisions.isAnswer(result, path)) {
         // A query is of no use unless its caller waits for the answer.
         at.goOn(List.of(at.state().fork(), path));
         return result;

@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.engine.jdk.ComposedFunctions;
 import dev.eoslint.analyzer.engine.jdk.JdkSemantics;
 import dev.eoslint.analyzer.engine.query.QueryDecisions;
 import dev.eoslint.analyzer.engine.query.Reporting;
+import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.query.VariableUses;
 import dev.eoslint.analyzer.engine.spi.Engine.Timing;
 import dev.eoslint.analyzer.engine.spi.Failure;
@@ -253,11 +254,11 @@ record LibraryCalls(Interpreter interpreter) {
         continue;
       } else if (isTask(argument, at.state())) {
         Escapes.shareCaptured(argument, at.state());
-        AbstractValue result =
-            interpreter.closures().run(argument, List.of(), at, timingOf(type, receiver, call));
+        Timing timing = timingOf(type, receiver, call);
+        boolean wrapped = timing == Timing.UNKNOWN && !Syntax.isDropped(call.site(), at.frame());
+        AbstractValue result = interpreter.closures().run(argument, List.of(), at, timing, wrapped);
         Escapes.escape(result, at.state());
-        if (timingOf(type, receiver, call) == Timing.UNKNOWN
-            && QueryDecisions.isAnswer(result, at.state())) {
+        if (wrapped && QueryDecisions.isAnswer(result, at.state())) {
           answer = Optional.of(result);
         }
       } else if (call.name().equals("invokeAll")) {

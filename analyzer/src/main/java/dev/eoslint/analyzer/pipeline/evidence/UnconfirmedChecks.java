@@ -1,5 +1,7 @@
 package dev.eoslint.analyzer.pipeline.evidence;
 
+import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.facts.CallMeanings;
 import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.facts.FlowFacts;
 import dev.eoslint.analyzer.model.Effect;
@@ -21,7 +23,10 @@ record UnconfirmedChecks(FlowCode code, Search search) {
             event ->
                 Accesses.effectOf(event)
                     .flatMap(UnconfirmedChecks::checkOf)
-                    .filter(check -> !search.skipsRedelivery(event))
+                    .filter(
+                        check ->
+                            !search.skipsRedelivery(event)
+                                && !(isClaim(check) && search.reaches(event)))
                     .ifPresent(
                         check ->
                             flows.guards(
@@ -39,6 +44,16 @@ record UnconfirmedChecks(FlowCode code, Search search) {
                         && each.domain().isPresent())
         ? guards.stream().findFirst()
         : Optional.empty();
+  }
+
+  /** A call such as {@code setIfAbsent} changes its own answer. */
+  private boolean isClaim(IdempotencyEvidence check) {
+    CallMeanings meanings = code.trace().meanings();
+    return meanings
+        .accesses()
+        .filter(place -> place.site().equals(check.site()))
+        .flatMap(place -> meanings.checkAt(place).stream())
+        .anyMatch(Step.Check::claims);
   }
 
   private IdempotencyEvidence doubtOf(IdempotencyEvidence check, Event effect) {

@@ -150,7 +150,8 @@ public final class Accesses {
                             known.byState(),
                             known.scalar(),
                             known.column(),
-                            known.guards()))
+                            known.guards(),
+                            known.marks()))
                 .orElse(null),
             write.orElse(null));
     return Optional.of(new CallActions.Meaning(name, access, event));

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Decides which checks really stop a retry. A lookup does so only if the successful path changes
@@ -25,11 +26,11 @@ import java.util.function.Supplier;
  */
 public final class GuardLedger {
 
-  /** A write, the branches that lead to it, and whether it is in a catch block. */
-  private record Entry(Write write, List<Guard> guards, boolean afterFailure) {
+  /** A write, the branches that lead to it, and whether it is outside of catch blocks. */
+  private record Entry(Write write, List<Guard> guards, boolean followsSuccess) {
     /** What only a failure writes, as when it retires a device, leaves no mark after a success. */
     boolean runsWith(Frame effect) {
-      return !afterFailure || effect.handlesException();
+      return followsSuccess || effect.handlesException();
     }
   }
 
@@ -59,7 +60,7 @@ public final class GuardLedger {
       Replacements.addDeletion(write.store(), call, invocation);
     }
     Entry entry =
-        new Entry(write, Checks.guardsOf(invocation), invocation.frame().handlesException());
+        new Entry(write, Checks.guardsOf(invocation), !invocation.frame().handlesException());
     written.add(write.store());
     taken.addAll(entry.guards);
     for (Check check : Checks.made(state)) {
@@ -270,12 +271,32 @@ public final class GuardLedger {
   boolean guards(Check check) {
     if (check.kind() == Check.Kind.STATE_LOOKUP) {
       // Unless its writes are seen to leave the condition alone, a saved row may have any state.
-      return !writesAfter(check).isEmpty() || !followedByWrite.contains(check);
+      return writesAfter(check).stream().anyMatch(Entry::followsSuccess)
+          || !followedByWrite.contains(check);
     }
     List<Guard> branches =
         taken.stream().filter(guard -> guard.check().readsSameRowAs(check)).toList();
     return branches.isEmpty()
-        ? stopsRetry(new Guard(check, check.site(), true, Optional.empty()), any -> true)
-        : branches.stream().anyMatch(branch -> stopsRetry(branch, any -> true));
+        ? stopsRetry(new Guard(check, check.site(), true, Optional.empty()), Entry::followsSuccess)
+        : branches.stream().anyMatch(branch -> stopsRetry(branch, Entry::followsSuccess));
+  }
+
+  /**
+   * Returns the fields whose assignment changes what a lookup finds; none if other writes do too.
+   */
+  Set<String> marksOf(Check check) {
+    List<Check> reads =
+        check.kind() == Check.Kind.STATE_LOOKUP
+            ? List.of(check)
+            : taken.stream().map(Guard::check).filter(check::readsSameRowAs).toList();
+    List<Optional<String>> fields =
+        reads.stream()
+            .flatMap(read -> writesAfter(read).stream())
+            .map(entry -> entry.write.column())
+            .toList();
+    return reads.stream().noneMatch(read -> read.kind() == Check.Kind.UNTRACKED)
+            && fields.stream().allMatch(Optional::isPresent)
+        ? fields.stream().flatMap(Optional::stream).collect(Collectors.toSet())
+        : Set.of();
   }
 }

@@ -93,7 +93,8 @@ public final class StoreLog implements CallObserver {
                         check.kind() == Check.Kind.STATE_LOOKUP,
                         scalar,
                         check.column().orElse(""),
-                        ledger.guards(check))));
+                        ledger.guards(check),
+                        ledger.marksOf(check))));
   }
 
   private void add(Write write, Invocation call) {
