@@ -119,8 +119,24 @@ public final class Operands {
    * constant.
    */
   static boolean mayBeAmong(Val key, List<Val> keys) {
-    return !key.equals(Val.NULL)
-        && keys.stream().anyMatch(each -> (each instanceof Data) != (key instanceof Data));
+    return !key.equals(Val.NULL) && keys.stream().anyMatch(each -> mayEqual(each, key));
+  }
+
+  /**
+   * A key that was fetched can equal one from a record, though their symbols differ. The keys of
+   * two records stay apart, as do those with a prefix each, a position or a random part.
+   */
+  private static boolean mayEqual(Val one, Val other) {
+    if (!(one instanceof Data left && other instanceof Data right)) {
+      return (one instanceof Data) != (other instanceof Data);
+    }
+    Data both = left.and(right);
+    return left.symbol() != right.symbol()
+        && !(left.is(Data.AFFIXED) && right.is(Data.AFFIXED))
+        && !both.is(Data.NUMBERED | Data.RANDOM)
+        && (both.fields() & (Data.OFFSET | Data.PARTITION)) == 0
+        && ((left.records() & right.records()) != 0
+            || (left.fields() == 0) != (right.fields() == 0));
   }
 
   static void found(LibraryCall call, Val key) {

@@ -24,8 +24,7 @@ final class Sequences {
       case "isEmpty" -> Val.of(size == 0);
       case "remainingCapacity" -> Data.named("capacity").with(Data.LOAD);
       case "contains" -> contains(self, first, call);
-      case "containsAll" ->
-          Val.of(Operands.elements(call, 0).stream().allMatch(each -> self.indexOf(each) >= 0));
+      case "containsAll" -> containsAll(self, call);
       case "indexOf" -> new Num(self.indexOf(first), Val.Origin.COUNTER);
       case "get" ->
           isIndex(first, size)
@@ -116,6 +115,15 @@ final class Sequences {
     }
     Operands.found(call, value);
     return Val.TRUE;
+  }
+
+  private static Val containsAll(Sequence self, LibraryCall call) {
+    List<Val> missing =
+        Operands.elements(call, 0).stream().filter(each -> self.indexOf(each) < 0).toList();
+    return !missing.isEmpty()
+            && missing.stream().allMatch(each -> Operands.mayBeAmong(each, self.elements()))
+        ? Data.of("contains", missing)
+        : Val.of(missing.isEmpty());
   }
 
   private static boolean add(Sequence self, Val value, LibraryCall call) {
