@@ -7,7 +7,8 @@ const FILE_PATTERNS = [
   "*.java", "*.kt", "*.gradle.kts", "*.scala", "*.groovy", "*.gradle", "*.versions.toml",
   "*.properties", "spring.factories", "*.AutoConfiguration.imports", "*.yml", "*.yaml", "*.json",
   "*.xml", "*.conf", "*.hocon", "*.cfg", "*.config", "*.props", ".env", ".env.*", "*.env", "*.sh",
-  "*.bash", "*.sql", "Dockerfile*", "dockerfile*", "*.Dockerfile", "*.dockerfile", "Containerfile*",
+  "*.bash", "*.sql", "*.cql", "*.lua",
+  "Dockerfile*", "dockerfile*", "*.Dockerfile", "*.dockerfile", "Containerfile*",
   "containerfile*", "*.Containerfile", "*.containerfile",
 ];
 

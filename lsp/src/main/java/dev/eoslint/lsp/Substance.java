@@ -49,7 +49,7 @@ final class Substance {
       case JAVA -> ofJava(text);
       case YAML -> ofLines(text, () -> ConfigReaders.yaml().read(text));
       case PROPERTIES -> ofLines(text, () -> ConfigReaders.springProperties().read(text));
-      case JSON, XML, HOCON, DOTENV, SHELL, SQL, GRADLE, OTHER_JVM_SOURCE -> whole(text);
+      case JSON, XML, HOCON, DOTENV, SHELL, SQL, LUA, GRADLE, OTHER_JVM_SOURCE -> whole(text);
     };
   }
 

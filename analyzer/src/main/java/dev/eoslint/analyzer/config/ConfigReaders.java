@@ -22,7 +22,7 @@ public final class ConfigReaders {
       case YAML -> Optional.of(yaml().read(text));
       case JSON -> Optional.of(json().read(text));
       case DOTENV -> Optional.of(dotEnv().read(text));
-      case JAVA, HOCON, XML, GRADLE, SHELL, SQL, OTHER_JVM_SOURCE -> Optional.empty();
+      case JAVA, HOCON, XML, GRADLE, SHELL, SQL, LUA, OTHER_JVM_SOURCE -> Optional.empty();
     };
   }
 

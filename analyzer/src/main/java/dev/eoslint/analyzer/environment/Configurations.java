@@ -365,7 +365,11 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
     return moduleFiles
         .of(unit.visibleIn(modules))
         .filter(file -> !isAttachedOnlyElsewhere(file))
-        .filter(file -> file.kind() != FileKind.JAVA && file.kind() != FileKind.SQL)
+        .filter(
+            file ->
+                file.kind() != FileKind.JAVA
+                    && file.kind() != FileKind.SQL
+                    && file.kind() != FileKind.LUA)
         .filter(file -> file.kind() != FileKind.OTHER_JVM_SOURCE && !file.test())
         .filter(
             file ->

@@ -95,7 +95,7 @@ final class Comments {
       case YAML, SHELL, DOTENV, HOCON -> inSettings(at);
       case PROPERTIES -> inProperties(at);
       case XML -> inXml(at);
-      case SQL -> inSql(at);
+      case SQL, LUA -> inSql(at);
     };
   }
 

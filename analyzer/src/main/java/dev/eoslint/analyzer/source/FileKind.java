@@ -19,7 +19,7 @@ public enum FileKind {
   /** Shell scripts: {@code .sh}, {@code .bash}, and the commands of a {@code Dockerfile}. */
   SHELL,
 
-  /** SQL scripts: {@code .sql}. */
+  /** SQL scripts, and those of Cassandra: {@code .sql}, {@code .cql}. */
   SQL,
   /**
    * Gradle build scripts and version catalogues: {@code .gradle}, {@code .gradle.kts}, {@code
@@ -37,7 +37,9 @@ public enum FileKind {
    */
   HOCON,
   /** Environment variables: {@code .env}, {@code name.env}, {@code .env.name}. */
-  DOTENV;
+  DOTENV,
+  /** Scripts for Redis: {@code .lua}. */
+  LUA;
 
   private static final Pattern DOCKERFILE =
       Pattern.compile(
@@ -60,7 +62,8 @@ public enum FileKind {
       case "xml" -> Optional.of(XML);
       case "json" -> Optional.of(JSON);
       case "sh", "bash" -> Optional.of(SHELL);
-      case "sql" -> Optional.of(SQL);
+      case "sql", "cql" -> Optional.of(SQL);
+      case "lua" -> Optional.of(LUA);
       case "gradle" -> Optional.of(GRADLE);
       case "kt", "scala", "groovy" -> Optional.of(OTHER_JVM_SOURCE);
       case "kts" -> gradle(fileName, ".gradle.kts");

@@ -79,7 +79,7 @@ record TriggerScan(TriggerWords triggerWords, Notices notices) {
   private static int maxSize(FileKind kind) {
     return switch (kind) {
       case JAVA -> MAX_JAVA_SIZE;
-      case SHELL, SQL -> MAX_SCRIPT_SIZE;
+      case SHELL, SQL, LUA -> MAX_SCRIPT_SIZE;
       default -> SourceTree.MAXIMAL_SIZE;
     };
   }

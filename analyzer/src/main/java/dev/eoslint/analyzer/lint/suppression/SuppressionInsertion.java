@@ -91,7 +91,7 @@ public record SuppressionInsertion(int line, String beforeReason, String afterRe
     return switch (kind) {
       case JAVA, OTHER_JVM_SOURCE -> Optional.of("//");
       case XML -> Optional.of("<!--");
-      case SQL -> Optional.of("--");
+      case SQL, LUA -> Optional.of("--");
       case YAML, HOCON, DOTENV -> Optional.of("#");
       // Spring Boot forbids a comment with the same leader next to a document separator.
       case PROPERTIES -> Optional.of(previousLine.startsWith("#---") ? "!" : "#");

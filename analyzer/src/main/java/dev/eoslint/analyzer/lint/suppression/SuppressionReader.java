@@ -43,7 +43,7 @@ public record SuppressionReader(SourceTree sources) {
       case PROPERTIES ->
           ConfigSuppressions.inProperties(text, ConfigReaders.properties().read(text));
       case SHELL, HOCON, DOTENV -> ConfigSuppressions.inShell(text);
-      case SQL -> ConfigSuppressions.inSql(text);
+      case SQL, LUA -> ConfigSuppressions.inSql(text);
       case XML -> XmlSuppressions.in(text);
       case OTHER_JVM_SOURCE ->
           KotlinText.isKotlin(text.path()) ? KotlinSuppressions.in(text) : List.of();
