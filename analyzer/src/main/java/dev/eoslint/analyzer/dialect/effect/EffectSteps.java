@@ -12,6 +12,7 @@ import dev.eoslint.analyzer.dialect.effect.http.HttpRequests;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteJudge;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteOperation;
+import dev.eoslint.analyzer.dialect.effect.script.RedisScripts;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.model.Effect;
@@ -64,6 +65,10 @@ record EffectSteps(
               DocumentUpdates.replacement(
                   draftAt(step, 0), draftAt(step, 1), draft.has(Draft.Mark.UPSERT), invocation));
       case REMOVES_ONE -> store.happens(DocumentUpdates.removalOfOne(draftAt(step, 0)));
+      case SCRIPT ->
+          store.happens(
+              RedisScripts.describe(invocation, step.operands().get(0).index())
+                  .orElseGet(this::mayAdd));
       case MAY_ADD -> store.happens(mayAdd());
       default -> throw new IllegalStateException("No step of an effect: " + step.kind());
     }

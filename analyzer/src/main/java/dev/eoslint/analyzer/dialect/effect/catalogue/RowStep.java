@@ -134,6 +134,7 @@ public record RowStep(Kind kind, List<Operand> operands, String text) {
     INSERTS(Subject.EFFECT, /* acts= */ true),
     REPLACES(Subject.EFFECT, /* acts= */ true),
     REMOVES_ONE(Subject.EFFECT, /* acts= */ true),
+    SCRIPT(Subject.EFFECT, /* acts= */ true),
     MAY_ADD(Subject.EFFECT, /* acts= */ true);
 
     private final Subject subject;
