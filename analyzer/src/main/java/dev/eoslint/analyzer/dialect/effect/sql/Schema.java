@@ -223,6 +223,13 @@ public final class Schema {
         .limit(1)
         .mapToObj(part::inside)
         .flatMap(list -> list.split(",").stream())
+        // Cassandra puts the columns of a partition key into parentheses of their own.
+        .flatMap(
+            item ->
+                (part.isWord(keyword, "PRIMARY") && item.isSymbol(0, "(")
+                        ? item.inside(0).split(",")
+                        : List.of(item))
+                    .stream())
         .map(Schema::columnOf)
         .toList();
   }
