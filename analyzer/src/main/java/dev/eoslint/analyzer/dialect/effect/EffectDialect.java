@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.dialect.effect.http.GeneratedClients;
 import dev.eoslint.analyzer.dialect.effect.http.InterfaceClients;
 import dev.eoslint.analyzer.dialect.effect.http.RequestInterceptors;
 import dev.eoslint.analyzer.dialect.effect.mapper.MapperFiles;
+import dev.eoslint.analyzer.dialect.effect.persistence.CqlBuilders;
 import dev.eoslint.analyzer.dialect.effect.persistence.DatabaseTransactions;
 import dev.eoslint.analyzer.dialect.effect.persistence.EntityMappings;
 import dev.eoslint.analyzer.dialect.effect.persistence.EntityWrites;
@@ -93,6 +94,7 @@ public final class EffectDialect implements Dialect {
             loaded,
             new DatabaseTransactions(catalogue, reporter),
             new SessionStatements(executions, files),
+            new CqlBuilders(),
             new CatalogueCalls(catalogue, versions, reporter, interceptors),
             new GrpcStubs(project, catalogue, reporter, interceptors),
             new MessageBuilders(project),

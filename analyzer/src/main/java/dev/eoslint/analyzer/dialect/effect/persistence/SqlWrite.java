@@ -27,7 +27,6 @@ import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
 import dev.eoslint.analyzer.engine.state.State;
-import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.Effect.Basis;
 import dev.eoslint.analyzer.model.Effect.Repetition;
 import dev.eoslint.analyzer.model.FailureDomain;
@@ -88,28 +87,7 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
     return write.guardedBy(evidence);
   }
 
-  /**
-   * An insert of CQL is an upsert. Its key is taken to be the column that is named like one, or
-   * else the first.
-   */
-  WriteDescription describeCql(Invocation call) {
-    List<String> columns = statement.row().columns();
-    if (!shape.inserts() || columns.isEmpty()) {
-      return describe(call);
-    }
-    InsertedKey row = key(call);
-    ValueOrigins key =
-        row.originsOf(
-            columns.stream().filter(Guess.KEY_COLUMN::matches).findFirst().orElse(columns.get(0)));
-    // A time or a random id in another column may be a clustering key.
-    return !key.changesOnRetry()
-            && statement.insert().isPresent()
-            && columns.stream().anyMatch(column -> row.originsOf(column).changesOnRetry())
-        ? WriteDescription.unknown(Basis.SEEMS_REPEATABLE)
-        : WriteDescription.of(WriteOperation.UPSERT).under(rowKey(key));
-  }
-
-  private static WriteDescription.Key rowKey(ValueOrigins origins) {
+  static WriteDescription.Key rowKey(ValueOrigins origins) {
     return new WriteDescription.Key(
         origins, "a retry inserts a second row because '%s' generates its key"::formatted);
   }

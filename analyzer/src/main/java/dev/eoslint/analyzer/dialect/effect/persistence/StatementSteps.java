@@ -61,7 +61,10 @@ public record StatementSteps(
               .filter(this::tellsGeneratedKey)
               .ifPresent(key -> draft.mark(Draft.Mark.GENERATED_KEY));
       case PARAMETER -> parameter(step);
-      case PARAMETERS -> parameters(step);
+      case PARAMETERS -> {
+        parameters(step);
+        new RowMaps(invocation).complete(draft);
+      }
       case EXECUTES -> executeStatement();
       case QUERIES -> {
         draft.mark(Draft.Mark.QUERY);
@@ -186,7 +189,9 @@ public record StatementSteps(
     SqlWrite sql = SqlWrite.of(draft, invocation.state());
     EffectKind kind = outcome.kind().orElse(EffectKind.SQL);
     WriteDescription write =
-        kind == EffectKind.NOSQL ? sql.describeCql(invocation) : sql.describe(invocation);
+        kind == EffectKind.NOSQL
+            ? new CqlWrite(sql, invocation).describe()
+            : sql.describe(invocation);
     outcome.report(kind, write);
     outcome.returns(
         sql.access(kind.domain(), outcome.call(), outcome.result(), reporter, invocation));

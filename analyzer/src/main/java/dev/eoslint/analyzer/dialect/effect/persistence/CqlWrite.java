@@ -1,0 +1,107 @@
+package dev.eoslint.analyzer.dialect.effect.persistence;
+
+import dev.eoslint.analyzer.dialect.effect.call.Draft;
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteJudge;
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteOperation;
+import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.state.HeapObject;
+import dev.eoslint.analyzer.knowledge.names.Guess;
+import dev.eoslint.analyzer.model.Effect;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Describes a statement for Cassandra, where an insert replaces the row with its primary key. */
+record CqlWrite(SqlWrite sql, Invocation call) {
+
+  WriteDescription describe() {
+    return ofBatch().orElseGet(this::ofOne);
+  }
+
+  /** A batch does harm if one statement does, unless a condition on another may stop them all. */
+  private Optional<WriteDescription> ofBatch() {
+    List<Draft> members =
+        sql.draft().sql().stream()
+            .flatMap(batch -> call.state().objects(batch, HeapObject.LibraryObject.class).stream())
+            .map(Draft::of)
+            .toList();
+    boolean conditional =
+        members.stream()
+            .flatMap(member -> member.sql().stream())
+            .anyMatch(
+                text -> SqlWrite.text(text.asValue()).toUpperCase(Locale.ROOT).contains("IF "));
+    return members.stream()
+        .filter(any -> !conditional)
+        .map(member -> new CqlWrite(SqlWrite.of(member, call.state()), call).ofOne())
+        .filter(
+            write -> WriteJudge.judge(write).repetition() == Effect.Repetition.ADDS_ANOTHER_EFFECT)
+        .findFirst();
+  }
+
+  private WriteDescription ofOne() {
+    List<String> columns = sql.statement().row().columns();
+    if (!sql.shape().inserts() || columns.isEmpty()) {
+      return sql.describe(call);
+    } else if (columns.contains("")) {
+      return WriteDescription.unknown(Effect.Basis.SEEMS_REPEATABLE);
+    } else if (holdKey(columns)) {
+      return under(
+          ValueOrigins.union(
+              columns.stream()
+                  .filter(
+                      column ->
+                          !holdKey(
+                              columns.stream().filter(other -> !other.equals(column)).toList()))
+                  .map(this::originsOf)));
+    }
+    // Without a schema, the key is taken to be the column that is named like one, or else the
+    // first.
+    ValueOrigins key =
+        originsOf(
+            Stream.concat(
+                    columns.stream().filter(Guess.KEY_COLUMN::matches),
+                    columns.stream().filter(this::isNamedAfterTable))
+                .findFirst()
+                .orElse(columns.get(0)));
+    // A time or a random id in another column may be a clustering key.
+    return !key.changesOnRetry()
+            && sql.statement().insert().isPresent()
+            && columns.stream().anyMatch(column -> originsOf(column).changesOnRetry())
+        ? WriteDescription.unknown(Effect.Basis.SEEMS_REPEATABLE)
+        : under(key);
+  }
+
+  private static WriteDescription under(ValueOrigins key) {
+    return WriteDescription.of(WriteOperation.UPSERT).under(SqlWrite.rowKey(key));
+  }
+
+  /** Returns whether the schema shows the whole primary key to be among the columns. */
+  private boolean holdKey(List<String> columns) {
+    return !columns.isEmpty()
+        && call.engine().semantics(TableKeys.class).stream()
+            .anyMatch(keys -> keys.hasKey(table(), columns));
+  }
+
+  /** That is {@code visit_id} in {@code visit} or {@code visits}. */
+  private boolean isNamedAfterTable(String column) {
+    return column.equals(table() + "_id") || column.replace("_id", "s_id").equals(table() + "_id");
+  }
+
+  private String table() {
+    String table = sql.statement().table().orElse("");
+    return table.substring(table.lastIndexOf('.') + 1);
+  }
+
+  /** The driver also binds a {@code ?} by the name of its column. */
+  private ValueOrigins originsOf(String column) {
+    return sql.draft()
+        .parameter(column)
+        .map(value -> ValueOrigins.of(value, call.state()))
+        .orElseGet(
+            () ->
+                new InsertedKey(sql.statement(), sql.shape(), sql.draft(), call).originsOf(column));
+  }
+}
