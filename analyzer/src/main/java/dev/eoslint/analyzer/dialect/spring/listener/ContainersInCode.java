@@ -22,6 +22,7 @@ import dev.eoslint.analyzer.facts.ListenerInCode;
 import dev.eoslint.analyzer.model.AssumedPipeline;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.UnreadCall;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -44,6 +45,7 @@ import java.util.stream.Stream;
 public final class ContainersInCode implements LibrarySemantics {
 
   private static final String PACKAGE = SpringTypes.KAFKA + "listener.";
+  private static final String ACTIVATOR = "ServiceActivator";
   private static final Set<String> CONTAINERS =
       Set.of(
           PACKAGE + "KafkaMessageListenerContainer",
@@ -271,6 +273,9 @@ public final class ContainersInCode implements LibrarySemantics {
         .flatMap(draft -> draft.consumer.stream())
         .forEach(facts::addConsumer);
     assumePipelines();
+    if (drafts.values().stream().anyMatch(draft -> draft.transactional && !draft.isFollowed())) {
+      nameServiceActivators();
+    }
     registrations.forEach(
         (site, targets) -> {
           if (targets.stream().noneMatch(Draft::isFollowed)) {
@@ -282,6 +287,24 @@ public final class ContainersInCode implements LibrarySemantics {
                     "Declare it with @KafkaListener, or review its container manually."));
           }
         });
+  }
+
+  /** Channels are not followed, so any of their handlers may get the records of an adapter. */
+  private void nameServiceActivators() {
+    factories.beans().typesMentioning(ACTIVATOR).stream()
+        .flatMap(
+            type ->
+                type.declaredMethods(
+                    method -> method.hasAnnotation(ACTIVATOR) && !method.hasAnnotation("Bean")))
+        .map(
+            handler ->
+                new UnreadCall(
+                    handler.declaration().nameSite(),
+                    "'%s' may get the records of a transactional container through a channel, which was not followed."
+                        .formatted(handler.displayName()),
+                    "Check that its writes are safe to repeat, or call it from a @KafkaListener.",
+                    /* inProcess= */ false))
+        .forEach(facts::see);
   }
 
   private AbstractValue allocate(String type, Draft draft, Invocation call) {
