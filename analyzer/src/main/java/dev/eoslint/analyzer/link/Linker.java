@@ -49,6 +49,7 @@ import dev.eoslint.analyzer.model.SpanningTransaction;
 import dev.eoslint.analyzer.model.StreamsApplication;
 import dev.eoslint.analyzer.model.StreamsUse;
 import dev.eoslint.analyzer.model.SwallowedFencing;
+import dev.eoslint.analyzer.model.SwitchedOffCall;
 import dev.eoslint.analyzer.model.TopicSource;
 import dev.eoslint.analyzer.model.TopologyOutput;
 import dev.eoslint.analyzer.model.TopologyStep;
@@ -129,7 +130,8 @@ public final class Linker {
             parts.merge(each -> each.evident().transactions(), EvidentTransaction::site),
             parts.merge(each -> each.evident().topics(), TopicSource::user),
             parts.merge(each -> each.evident().unreadCalls(), UnreadCall::site),
-            parts.merge(each -> each.evident().constantIds(), ConstantId::site)));
+            parts.merge(each -> each.evident().constantIds(), ConstantId::site),
+            parts.merge(each -> each.evident().switchedOff(), SwitchedOffCall::site)));
   }
 
   private static ProtocolFaults faults(Parts<ProtocolFaults> parts) {

@@ -52,6 +52,7 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.SpanningTransaction;
 import dev.eoslint.analyzer.model.StreamsApplication;
 import dev.eoslint.analyzer.model.StreamsUse;
+import dev.eoslint.analyzer.model.SwitchedOffCall;
 import dev.eoslint.analyzer.model.TopicSource;
 import dev.eoslint.analyzer.model.TopologyOutput;
 import dev.eoslint.analyzer.model.TopologyStep;
@@ -275,7 +276,8 @@ public final class ModelAssembly {
             facts.seen(EvidentTransaction.class),
             facts.seen(TopicSource.class),
             facts.seen(UnreadCall.class),
-            facts.seen(ConstantId.class)));
+            facts.seen(ConstantId.class),
+            facts.seen(SwitchedOffCall.class)));
   }
 
   private ProducerCall call(ProducerCallFact seen) {

@@ -8,8 +8,10 @@ public record EvidentFacts(
     List<EvidentTransaction> transactions,
     List<TopicSource> topics,
     List<UnreadCall> unreadCalls,
-    List<ConstantId> constantIds) {
-  static final EvidentFacts NONE = new EvidentFacts(List.of(), List.of(), List.of(), List.of());
+    List<ConstantId> constantIds,
+    List<SwitchedOffCall> switchedOff) {
+  static final EvidentFacts NONE =
+      new EvidentFacts(List.of(), List.of(), List.of(), List.of(), List.of());
 
   /** Copies the lists. */
   public EvidentFacts {
@@ -17,5 +19,6 @@ public record EvidentFacts(
     topics = List.copyOf(topics);
     unreadCalls = List.copyOf(unreadCalls);
     constantIds = List.copyOf(constantIds);
+    switchedOff = List.copyOf(switchedOff);
   }
 }

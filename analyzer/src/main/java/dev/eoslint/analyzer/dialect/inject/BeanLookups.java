@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.ThirdPartySemantics;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,11 +37,17 @@ final class BeanLookups implements ThirdPartySemantics {
     }
     return call.arguments().stream()
         .flatMap(argument -> argument.text().stream())
-        .map(call.frame().type()::named)
+        .map(name -> classNamed(name, call.frame().type()))
         .filter(type -> type.symbol().isPresent() || isClassName(type))
         .findFirst()
         .map(bean -> wrapped(bean, wrapper, call))
         .map(type -> call.engine().materialise(AbstractValue.opaque(), type, call.state()));
+  }
+
+  /** A class that shares the file of another is only found by its simple name. */
+  private static JavaType classNamed(String name, TypeSymbol in) {
+    JavaType type = in.named(name);
+    return in.resolveName(type.simpleName()).filter(near -> near.is(name)).orElse(type);
   }
 
   /** The name of a bean is a text too. */

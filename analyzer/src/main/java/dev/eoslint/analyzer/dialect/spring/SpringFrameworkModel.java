@@ -61,6 +61,24 @@ record SpringFrameworkModel(SpringBeans definitions, BeanFactory beans, BoundSet
   }
 
   @Override
+  public boolean isNamed(TypeSymbol type, String name) {
+    return makerOf(type)
+        .map(
+            maker ->
+                definitions.named(name).stream()
+                    .map(SpringBeans.Bean::method)
+                    .toList()
+                    .equals(List.of(maker)))
+        .orElseGet(
+            () -> SpringBeans.nameOf(type).equals(name) && definitions.named(name).isEmpty());
+  }
+
+  @Override
+  public List<TypeSymbol> unselected(List<TypeSymbol> rivals, Frame frame) {
+    return definitions.activation().unselected(rivals, frame);
+  }
+
+  @Override
   public boolean areAlternatives(TypeSymbol one, TypeSymbol other) {
     return definitions.activation().areAlternatives(one, other);
   }

@@ -5,7 +5,9 @@ import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaProject;
+import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.TypeArguments;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.HashMap;
 import java.util.List;
@@ -28,6 +30,8 @@ public final class CallTargets {
   private final FrameworkModel framework;
   private final Map<TypeSymbol, Boolean> functional = new HashMap<>();
   private final Map<Question, List<TypeSymbol>> running = new HashMap<>();
+  private final Map<TypeSymbol, List<TypeSymbol>> absent = new HashMap<>();
+  private final Map<TypeSymbol, List<TypeSymbol>> rivals = new HashMap<>();
 
   public CallTargets(
       JavaProject project, List<LibrarySemantics> semantics, FrameworkModel framework) {
@@ -109,6 +113,35 @@ public final class CallTargets {
             || project.filesReferringTo(type, file -> true).stream()
                 .map(file -> project.contentOf(file))
                 .anyMatch(text -> text.contains("->") || text.contains("::")));
+  }
+
+  /** Returns the classes that implement {@code type}, if there are several and each is one bean. */
+  public List<TypeSymbol> rivalBeans(JavaType type) {
+    return type.symbol().stream()
+        .filter(own -> own.isInterface() || !isConcrete(own))
+        .flatMap(own -> rivals.computeIfAbsent(own, this::findRivals).stream())
+        .filter(each -> TypeArguments.fit(each, type))
+        .toList();
+  }
+
+  private List<TypeSymbol> findRivals(TypeSymbol type) {
+    Predicate<TypeSymbol> exists =
+        each -> !each.isInterface() && isConcrete(each) && !framework.neverCreates(each);
+    if (isProvided(type) || !project.subtypesOf(type).filter(exists).allMatch(framework::manages)) {
+      return List.of();
+    }
+    List<TypeSymbol> all = project.subtypesOf(type).filter(exists).toList();
+    return all.size() > 1 && new AnonymousClasses(project).extending(type).findAny().isEmpty()
+        ? all
+        : List.of();
+  }
+
+  /** Returns the classes that implement an abstract type, and of which no object exists. */
+  public List<TypeSymbol> neverCreated(TypeSymbol type) {
+    return !type.isInterface() && isConcrete(type)
+        ? List.of()
+        : absent.computeIfAbsent(
+            type, own -> project.subtypesOf(own).filter(framework::neverCreates).toList());
   }
 
   private boolean isProvided(TypeSymbol type) {

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -52,6 +53,23 @@ record CallEngine(Interpreter interpreter, Exits exits) implements Engine {
   @Override
   public <T> Optional<T> exactly(Site call, State state, Supplier<Optional<T>> work) {
     return interpreter.exactRuns().attempt(call, state, work);
+  }
+
+  @Override
+  public Optional<AbstractValue> narrowed(
+      AbstractValue value,
+      AbstractValue function,
+      BiPredicate<AbstractValue, State> mayFit,
+      State state,
+      Frame frame) {
+    return new Strategies(interpreter)
+        .narrowed(
+            value,
+            (bean, aside) ->
+                mayFit.test(
+                    interpreter.closures().run(function, List.of(bean), aside, Timing.IN_PLACE),
+                    aside.state()),
+            new ExecutionContext(state, frame, exits));
   }
 
   @Override

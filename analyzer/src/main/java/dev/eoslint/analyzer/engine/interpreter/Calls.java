@@ -50,11 +50,12 @@ record Calls(Interpreter interpreter) {
     }
     ExecutionContext before = isAwaited(call) ? at.with(at.frame().awaited()) : at;
     AbstractValue value = interpreter.evaluate(scope, before);
+    Strategies strategies = new Strategies(interpreter);
     AbstractValue receiver =
         value instanceof AbstractValue.Null
             ? new UnsetClients(interpreter).heldBy(scope, at).orElse(value)
-            : value;
-    EvaluatedCall evaluated = evaluated(call, at);
+            : strategies.orAny(scope, value, at);
+    EvaluatedCall evaluated = strategies.withKeyedValue(call, receiver, evaluated(call, at), at);
     if (!at.state().isReachable()) {
       return AbstractValue.opaque();
     }
@@ -68,6 +69,7 @@ record Calls(Interpreter interpreter) {
         new UnseenSettings(interpreter).receiverOf(evaluated, scope, receiver, at);
     AbstractValue result =
         defaultMethodOfLambda(scope, target, evaluated, at)
+            .or(() -> new EmptyIterations(interpreter).call(call, target, at))
             .orElseGet(() -> interpreter.dispatch().call(target, evaluated, at))
             .returnedBy(
                 receiver
@@ -79,6 +81,14 @@ record Calls(Interpreter interpreter) {
       return AbstractValue.known(swapped.get().toString(), call.site())
           .withSources(result.sources());
     }
+    AbstractValue typed = withDeclaredType(result, call, receiver, at);
+    return strategies.named(scope, receiver, evaluated, typed, at).orElse(typed);
+  }
+
+  /** What is taken from a container has the type that the container's variable declares. */
+  private AbstractValue withDeclaredType(
+      AbstractValue result, Expression.Call call, AbstractValue receiver, ExecutionContext at) {
+    Expression scope = call.scope().orElseThrow();
     Sequences.declareView(
         result,
         () ->

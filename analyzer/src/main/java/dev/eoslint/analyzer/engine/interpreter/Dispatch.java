@@ -239,7 +239,8 @@ record Dispatch(Interpreter interpreter) {
             .filter(each -> TypeArguments.fit(each, declared))
             .filter(each -> !excludesEntryPoint(each, at))
             .toList();
-    return fitting.isEmpty() ? running : fitting;
+    List<TypeSymbol> possible = fitting.isEmpty() ? running : fitting;
+    return watched ? new SwitchedOffBeans(interpreter).without(type, possible, call, at) : possible;
   }
 
   /** Two beans under opposite conditions never exist together, so neither calls the other. */

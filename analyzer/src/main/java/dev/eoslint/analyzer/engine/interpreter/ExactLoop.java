@@ -123,7 +123,9 @@ record ExactLoop(
       if (ways.isOpen()) {
         return Optional.empty();
       } else if (ways.whenTrue().isEmpty()) {
-        if (count == 0) {
+        if (count == 0
+            && !new EmptyIterations(interpreter)
+                .isBoundedByEmpty(loop.condition().orElseThrow(), round)) {
           probe(state, round);
         }
         State.join(ways.whenFalse()).ifPresentOrElse(state::become, state::markUnreachable);

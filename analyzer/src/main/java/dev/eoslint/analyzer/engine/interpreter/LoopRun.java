@@ -83,6 +83,11 @@ final class LoopRun {
         loop.iterable()
             .map(iterable -> iteratorOf(interpreter.evaluate(iterable, at), loop, interpreter, at))
             .orElseGet(AbstractValue::opaque);
+    if (loop.iterable()
+        .filter(written -> new EmptyIterations(interpreter).isEmpty(written, elements, at))
+        .isPresent()) {
+      return at.state().isReachable();
+    }
     interpreter.relevance().enters(loop.site(), at);
     ExecutionContext round = at.with(inside(loop, at)).with(at.exits().nested());
     Optional<Boolean> exact = new ExactLoop(interpreter, loop, label, elements).execute(round, at);

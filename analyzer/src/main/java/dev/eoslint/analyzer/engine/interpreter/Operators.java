@@ -6,8 +6,8 @@ import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.domain.ScalarType;
 import dev.eoslint.analyzer.engine.domain.Scalars;
 import dev.eoslint.analyzer.engine.query.RangeIndexes;
+import dev.eoslint.analyzer.engine.state.Constants;
 import dev.eoslint.analyzer.engine.state.HeapObject;
-import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.model.CommonPart;
@@ -214,7 +214,7 @@ final class Operators {
     return sameValue(left, right)
         .filter(equal -> !equal || !mayBeCopies(left, written))
         .or(() -> sameNull(left, right, state))
-        .or(() -> sameConstant(left, right, state))
+        .or(() -> Constants.areSameOfEnum(left, right, state))
         .map(equal -> truth(equal, written.site()));
   }
 
@@ -250,16 +250,5 @@ final class Operators {
       return scalar.value() instanceof Value.Known || Scalars.hasText(scalar);
     }
     return state.object(value, HeapObject.class).filter(HeapObject::isCreated).isPresent();
-  }
-
-  private static Optional<Boolean> sameConstant(
-      AbstractValue left, AbstractValue right, State state) {
-    Optional<Instance> a = state.object(left, Instance.class);
-    Optional<Instance> b = state.object(right, Instance.class);
-    Optional<String> first = a.flatMap(Instance::constant).flatMap(AbstractValue::text);
-    Optional<String> second = b.flatMap(Instance::constant).flatMap(AbstractValue::text);
-    boolean comparable =
-        first.isPresent() && second.isPresent() && a.get().enumType().equals(b.get().enumType());
-    return comparable ? Optional.of(first.equals(second)) : Optional.empty();
   }
 }

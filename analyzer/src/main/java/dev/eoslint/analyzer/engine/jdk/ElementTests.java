@@ -5,9 +5,11 @@ import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.domain.Scalars;
 import dev.eoslint.analyzer.engine.spi.Engine.Timing;
 import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.state.Constants;
 import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
 import dev.eoslint.analyzer.engine.state.Listing;
 import dev.eoslint.analyzer.engine.state.Sequences;
+import dev.eoslint.analyzer.engine.state.State;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -39,7 +41,8 @@ final class ElementTests {
     }
     return switch (invocation.method()) {
       case "contains" ->
-          contains(elements, invocation.argumentOrOpaque(0)).map(among -> truth(among, invocation));
+          contains(elements, invocation.argumentOrOpaque(0), invocation.state())
+              .map(among -> truth(among, invocation));
       case "anyMatch" -> Optional.of(match(elements, true, true, round.get(), invocation));
       case "noneMatch" -> Optional.of(match(elements, true, false, round.get(), invocation));
       case "allMatch" -> Optional.of(match(elements, false, false, round.get(), invocation));
@@ -48,9 +51,16 @@ final class ElementTests {
   }
 
   /** Returns whether {@code value} is among {@code elements}, if that is known. */
-  static Optional<Boolean> contains(List<AbstractValue> elements, AbstractValue value) {
+  static Optional<Boolean> contains(
+      List<AbstractValue> elements, AbstractValue value, State state) {
     List<Boolean> answers =
-        elements.stream().flatMap(element -> Scalars.equal(element, value).stream()).toList();
+        elements.stream()
+            .flatMap(
+                element ->
+                    Scalars.equal(element, value)
+                        .or(() -> Constants.areSameOfEnum(element, value, state))
+                        .stream())
+            .toList();
     return answers.size() == elements.size()
         ? Optional.of(answers.contains(true))
         : Optional.empty();

@@ -12,6 +12,8 @@ import dev.eoslint.analyzer.engine.state.Listing;
 import dev.eoslint.analyzer.engine.state.Listing.Item;
 import dev.eoslint.analyzer.engine.state.Listing.Presence;
 import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.UnseenInput;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -104,11 +106,29 @@ final class MapCollectors {
     LibraryObject collector = collector(invocation).orElseThrow();
     run(collector, KEY, element, frame, invocation);
     AbstractValue value = run(collector, VALUE, element, frame, invocation);
+    if (KeyedStrategies.mayBeOne(element, frame)
+        && value.equals(element)
+        && isIdentity(collector.attribute(VALUE).orElseThrow(), invocation.state())) {
+      value = KeyedStrategies.of(value, collector.attribute(KEY).orElseThrow(), invocation.state());
+    }
     ConfigMap empty = ConfigMap.empty();
     return finished(
         empty.withOther(value).lostAt(UnseenInput.at(invocation.site()), empty),
         collector,
         invocation);
+  }
+
+  private static boolean isIdentity(AbstractValue function, State state) {
+    return function.typeIfOpaque().filter(IDENTITY::equals).isPresent()
+        || state
+            .object(function, HeapObject.Closure.class)
+            .filter(
+                closure ->
+                    closure.code() instanceof Expression.Lambda lambda
+                        && lambda.body() instanceof Statement.ExpressionStatement body
+                        && lambda.parameters().stream()
+                            .anyMatch(only -> body.expression().isName(only.name())))
+            .isPresent();
   }
 
   /** Returns the map that exactly these elements are collected into. */

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.engine.jdk;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.Constants;
+import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.model.Site;
@@ -37,12 +38,21 @@ final class MapKeys {
 
   /**
    * Returns the name under which {@code value} is put. A constant of another library is a key of
-   * its own, and none of Kafka's. Objects under the constants of an enum are strategies, of which
-   * any may be chosen.
+   * its own, and none of Kafka's. Of the objects under the constants of an enum, only functions and
+   * strategies are told apart.
    */
   static Optional<String> nameToPut(AbstractValue key, AbstractValue value, State state) {
-    return (value.references().isEmpty() ? name(key, state) : key.text())
+    return ((value.references().isEmpty() || isCode(value, state)) ? name(key, state) : key.text())
         .or(() -> Optional.of(key.asValue()).flatMap(MapKeys::unseenName));
+  }
+
+  /** Returns whether {@code value} is a function, or an object with a super type in the project. */
+  static boolean isCode(AbstractValue value, State state) {
+    return state.object(value, HeapObject.Closure.class).isPresent()
+        || state
+            .object(value, Instance.class)
+            .filter(object -> object.type().lineage().size() > 1)
+            .isPresent();
   }
 
   /** A prefix before such a constant gives a key of its own too. */

@@ -30,7 +30,9 @@ record MapLookups(ConfigMap map, Invocation call) {
   AbstractValue get(AbstractValue key, Optional<AbstractValue> fallback) {
     Optional<String> name = MapKeys.name(key, call.state());
     Optional<Entry> entry = name.map(map.entries()::get);
-    if (entry.isPresent()) {
+    if (entry.filter(this::mayBeOtherStrategy).isPresent()) {
+      return get(AbstractValue.opaque(), fallback);
+    } else if (entry.isPresent()) {
       AbstractValue value = entry.get().value();
       // A function that yields null adds no entry, and getProperty only sees texts.
       boolean hidden =
@@ -52,12 +54,26 @@ record MapLookups(ConfigMap map, Invocation call) {
     } else if (name.isPresent() && call.engine().isExact() && showsAllKeys()) {
       return new AbstractValue.Null();
     }
-    return oneOfTheCode(key)
+    return name.flatMap(known -> KeyedStrategies.under(known, map, call))
+        .or(() -> oneOfTheCode(key))
         .map(
             code ->
                 Sequences.anyOf(
                     List.of(code, fallback.orElseGet(AbstractValue.Null::new)), call.state()))
         .orElseGet(this::anyObject);
+  }
+
+  /** Returns whether a strategy of another class may have replaced that of an entry. */
+  private boolean mayBeOtherStrategy(Entry entry) {
+    return entry.conditional()
+        && !map.complete()
+        && (MapKeys.isCode(entry.value(), call.state())
+            || entry
+                .value()
+                .typeIfOpaque()
+                .flatMap(JavaType::symbol)
+                .filter(type -> entry.value().sources().isEmpty() && type.lineage().size() > 1)
+                .isPresent());
   }
 
   /** Returns the answer to {@code containsKey} or {@code isEmpty}, if it is known. */
@@ -236,15 +252,8 @@ record MapLookups(ConfigMap map, Invocation call) {
                 .allMatch(
                     value ->
                         !call.state().objects(value, Closure.class).isEmpty()
-                            || (map.complete() && isStrategy(value)));
+                            || (map.complete() && MapKeys.isCode(value, call.state())));
     return onlyCode ? Optional.of(Sequences.anyOf(values, call.state())) : Optional.empty();
-  }
-
-  private boolean isStrategy(AbstractValue value) {
-    return call.state()
-        .object(value, Instance.class)
-        .filter(object -> object.type().lineage().size() > 1)
-        .isPresent();
   }
 
   /**
@@ -253,6 +262,7 @@ record MapLookups(ConfigMap map, Invocation call) {
   private AbstractValue anyObject() {
     List<AbstractValue> objects =
         map.knownOthers()
+            .map(held -> KeyedStrategies.plain(held, call.state()))
             .filter(value -> value.typeIfOpaque().flatMap(JavaType::symbol).isPresent())
             .toList();
     List<Optional<JavaType>> types =

@@ -170,7 +170,7 @@ final class MapViews implements LibrarySemantics {
           Optional.of(call.run(call.argumentOrOpaque(0), List.of(element), Timing.IN_PLACE));
       case "removeAll", "retainAll" ->
           given
-              .flatMap(all -> ElementTests.contains(all, element))
+              .flatMap(all -> ElementTests.contains(all, element, call.state()))
               .map(among -> among == call.method().equals("removeAll"))
               .map(removed -> AbstractValue.known(removed.toString(), call.site()));
       default -> Optional.empty();

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.engine.domain.Scalars;
 import dev.eoslint.analyzer.engine.spi.Engine.Timing;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.state.Constants;
 import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.State;
 import java.util.List;
@@ -41,6 +42,10 @@ final class ObjectSemantics implements LibrarySemantics {
               invocation.argumentOrOpaque(0), invocation.argumentOrOpaque(1)));
     } else if (invocation.calls("com.google.common.base.Preconditions", "checkNotNull")) {
       return invocation.argument(0);
+    } else if (invocation.method().equals("equals") && invocation.receiver().isPresent()) {
+      return Constants.areSameOfEnum(
+              invocation.receiver().get(), invocation.argumentOrOpaque(0), invocation.state())
+          .map(same -> AbstractValue.known(same.toString(), invocation.site()));
     } else if (!invocation.isOn("java.util.Objects")) {
       return Optional.empty();
     }
@@ -75,7 +80,11 @@ final class ObjectSemantics implements LibrarySemantics {
   private static Optional<AbstractValue> equality(Invocation call) {
     return Scalars.equal(call.argumentOrOpaque(0), call.argumentOrOpaque(1))
         .filter(same -> !same)
-        .map(any -> AbstractValue.known("false", call.site()));
+        .or(
+            () ->
+                Constants.areSameOfEnum(
+                    call.argumentOrOpaque(0), call.argumentOrOpaque(1), call.state()))
+        .map(same -> AbstractValue.known(same.toString(), call.site()));
   }
 
   /** An object from outside may be {@code null}. */

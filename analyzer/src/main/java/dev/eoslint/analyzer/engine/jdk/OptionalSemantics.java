@@ -87,10 +87,7 @@ public final class OptionalSemantics implements LibrarySemantics {
                   || (invocation.arguments().isEmpty()
                       && invocation
                           .receiverAs(Instance.class)
-                          .filter(
-                              object ->
-                                  object.type().superTypeNames().size()
-                                      < object.type().lineage().size())
+                          .filter(object -> !hasLibraryParent(object))
                           .isPresent())
               ? Optional.of(content(value))
               : Optional.empty();
@@ -212,6 +209,10 @@ public final class OptionalSemantics implements LibrarySemantics {
         : value;
   }
 
+  private static boolean hasLibraryParent(Instance object) {
+    return object.type().superTypeNames().size() >= object.type().lineage().size();
+  }
+
   private static boolean hasMethodsOfOptional(AbstractValue value, State state) {
     return (ScalarType.of(value) == ScalarType.TEXT && !Scalars.constants(value).isEmpty())
         || state
@@ -220,7 +221,8 @@ public final class OptionalSemantics implements LibrarySemantics {
                 object ->
                     object instanceof Instance instance
                         ? Stream.of("get", "isEmpty", "isPresent")
-                            .anyMatch(method -> !instance.type().methods(method, 0).isEmpty())
+                                .anyMatch(method -> !instance.type().methods(method, 0).isEmpty())
+                            || (instance.type().lineage().size() > 1 && hasLibraryParent(instance))
                         : !(object instanceof LibraryObject))
             .isPresent();
   }

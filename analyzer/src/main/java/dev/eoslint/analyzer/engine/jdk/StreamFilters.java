@@ -22,7 +22,8 @@ import java.util.Set;
 /**
  * Models {@code Stream.filter} with a predicate that depends on a yes-or-no query, as in {@code
  * filter(order -> !repository.existsById(order.id()))}. It labels the elements that pass, so that
- * later work on them is known to be guarded by that check.
+ * later work on them is known to be guarded by that check. Of a stream of beans, it keeps those
+ * that can pass.
  */
 final class StreamFilters {
 
@@ -60,7 +61,7 @@ final class StreamFilters {
     // A filter on the rows of a query does not decide on anything but the rows themselves.
     questions.removeAll(Sources.of(stream, state));
     if (questions.isEmpty()) {
-      return stream;
+      return chosen(stream, element, round, filter).orElse(stream);
     }
     int label = state.allocate(new LibraryObject(LABEL, Optional.of(filter.site()), Map.of()));
     state.setStatus(
@@ -75,6 +76,25 @@ final class StreamFilters {
     }
     return state.reference(
         new Sequence(List.of(element.withSources(Set.of(label))), false, Optional.empty()));
+  }
+
+  /** Returns the stream of the beans that can pass. A parallel stream has to stay what it is. */
+  private static Optional<AbstractValue> chosen(
+      AbstractValue stream, AbstractValue element, Frame round, Invocation filter) {
+    State state = filter.state();
+    return state.object(stream, LibraryObject.class).isPresent()
+        ? Optional.empty()
+        : filter
+            .engine()
+            .narrowed(
+                element,
+                filter.argumentOrOpaque(0),
+                (passes, aside) -> !passes.isKnown(false),
+                state,
+                round)
+            .map(
+                left ->
+                    state.reference(new Sequence(List.of(left), false, element.typeIfOpaque())));
   }
 
   private static Instance labelled(Instance instance, int label) {

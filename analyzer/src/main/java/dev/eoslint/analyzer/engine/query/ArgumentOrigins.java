@@ -211,7 +211,7 @@ public record ArgumentOrigins(Frame frame) {
   }
 
   /** Returns what the running caller has passed for the parameter that {@code code} names. */
-  private Optional<Code> argumentFor(Code code) {
+  Optional<Code> argumentFor(Code code) {
     List<Variable> parameters = code.in().declaration().parameters();
     int index = code.variable().map(parameters::indexOf).orElse(-1);
     return frame.path().stream()
@@ -220,6 +220,21 @@ public record ArgumentOrigins(Frame frame) {
         .filter(call -> Syntax.argumentsOf(call.expression()).size() == parameters.size())
         .reduce((outer, inner) -> inner)
         .map(call -> call.with(Syntax.argumentsOf(call.expression()).get(index)));
+  }
+
+  /** Returns whether the running caller has passed nothing for a varargs parameter. */
+  boolean isLeftOut(Variable parameter, MethodSymbol method) {
+    return frame.path().stream()
+        .filter(step -> step.description().equals(method.displayName()))
+        .reduce((outer, inner) -> inner)
+        .flatMap(step -> at(step.site()))
+        .filter(
+            code ->
+                code.expression() instanceof Expression.Call call
+                    && call.name().equals(method.declaration().name())
+                    && call.arguments().size()
+                        == method.declaration().parameters().indexOf(parameter))
+        .isPresent();
   }
 
   /** Returns the methods that a call means, if it is made on its own class, a type or a field. */

@@ -280,7 +280,21 @@ public final class FieldWrites {
                 method ->
                     changes.isStarting(method) || (method.isConstructor() && isOwn(target, use)))
             .orElse(true)
-        && !isInFunction(use.expression(), use.code());
+        && (!isInFunction(use.expression(), use.code()) || isOnlyInForEach(use));
+  }
+
+  /** {@code beans.forEach(bean -> byType.put(bean.type(), bean))} is a loop, and no callback. */
+  private static boolean isOnlyInForEach(Use use) {
+    Expression part = use.expression();
+    return part.assigned().isEmpty()
+        && TreeWalk.find(Expression.Call.class, use.code())
+            .filter(loop -> loop.name().equals("forEach") && !isInFunction(loop, use.code()))
+            .flatMap(loop -> loop.arguments().stream())
+            .anyMatch(
+                action ->
+                    action instanceof Expression.Lambda round
+                        && round.site().contains(part.site())
+                        && !isInFunction(part, round.body()));
   }
 
   private static boolean isOwn(Expression part, Use use) {

@@ -16,6 +16,7 @@ import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,17 @@ public final class Recorder {
   /** Makes it write to what {@code current} returns at the time of each write. */
   public void into(Supplier<Recording> current) {
     target = current;
+  }
+
+  /** Runs a test that the interpreter makes for itself, and that is no step of the program. */
+  public boolean unrecorded(BooleanSupplier test) {
+    Supplier<? extends @Nullable Recording> outer = target;
+    target = () -> null;
+    try {
+      return test.getAsBoolean();
+    } finally {
+      target = outer;
+    }
   }
 
   /** Evaluates a call. */

@@ -74,6 +74,16 @@ public record CompositeFramework(List<FrameworkModel> parts) implements Framewor
   }
 
   @Override
+  public boolean isNamed(TypeSymbol type, String name) {
+    return parts.stream().anyMatch(part -> part.isNamed(type, name));
+  }
+
+  @Override
+  public List<TypeSymbol> unselected(List<TypeSymbol> rivals, Frame frame) {
+    return parts.stream().flatMap(part -> part.unselected(rivals, frame).stream()).toList();
+  }
+
+  @Override
   public boolean areAlternatives(TypeSymbol one, TypeSymbol other) {
     return parts.stream().anyMatch(part -> part.areAlternatives(one, other));
   }

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.SwitchedOffCall;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -138,6 +139,11 @@ public final class CompositeSemantics implements LibrarySemantics {
   @Override
   public void notFollowed(UnfollowedCall call) {
     partsWith("notFollowed").forEach(part -> part.notFollowed(call));
+  }
+
+  @Override
+  public void switchedOff(SwitchedOffCall call, State state, Frame frame) {
+    parts.forEach(part -> part.switchedOff(call, state, frame));
   }
 
   @Override

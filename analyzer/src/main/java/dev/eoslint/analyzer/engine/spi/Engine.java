@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -58,6 +59,17 @@ public interface Engine {
    * long.
    */
   <T> Optional<T> exactly(Site call, State state, Supplier<Optional<T>> work);
+
+  /**
+   * Returns the beans that {@code value} can be and for which {@code function} gives a result that
+   * may fit. Returns nothing if that rules out none, or all.
+   */
+  Optional<AbstractValue> narrowed(
+      AbstractValue value,
+      AbstractValue function,
+      BiPredicate<AbstractValue, State> mayFit,
+      State state,
+      Frame frame);
 
   /** Returns whether the current call is a part of an exact run. */
   boolean isExact();

@@ -97,6 +97,21 @@ public interface FrameworkModel {
     return false;
   }
 
+  /** Returns whether the bean of the class {@code type} is known to have this name. */
+  default boolean isNamed(TypeSymbol type, String name) {
+    return false;
+  }
+
+  /**
+   * Returns those among the implementations of one type that no setting switches on, provided that
+   * another is there in their place.
+   *
+   * @param frame where one of them is called
+   */
+  default List<TypeSymbol> unselected(List<TypeSymbol> rivals, Frame frame) {
+    return List.of();
+  }
+
   /** Returns whether no application has objects of both classes. */
   default boolean areAlternatives(TypeSymbol one, TypeSymbol other) {
     return false;

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.SwitchedOffCall;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -123,6 +124,9 @@ public interface LibrarySemantics {
 
   /** Says that the code of a call is not run, and that no semantics have answered it. */
   default void notFollowed(UnfollowedCall call) {}
+
+  /** Says that a call leaves out an implementation whose bean the configuration does not select. */
+  default void switchedOff(SwitchedOffCall call, State state, Frame frame) {}
 
   /** Says that the budget or a fault has ended the execution of {@code root} early. */
   default void givenUp(MethodSymbol root) {}

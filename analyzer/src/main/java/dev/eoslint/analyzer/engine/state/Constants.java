@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.engine.domain.Scalars;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.Optional;
 
 /**
  * Helpers for the abstract values that can decide a branch: known scalars, enum constants and
@@ -55,5 +56,17 @@ public final class Constants {
   /** Returns the name under which a state keeps the object of an enum's constant. */
   public static String nameOf(TypeSymbol type, String constant) {
     return "enum " + type.qualifiedName() + "." + constant;
+  }
+
+  /** Returns whether two constants of one enum are the same, and nothing for other values. */
+  public static Optional<Boolean> areSameOfEnum(
+      AbstractValue left, AbstractValue right, State state) {
+    Optional<Instance> a = state.object(left, Instance.class);
+    Optional<Instance> b = state.object(right, Instance.class);
+    Optional<String> first = a.flatMap(Instance::constant).flatMap(AbstractValue::text);
+    Optional<String> second = b.flatMap(Instance::constant).flatMap(AbstractValue::text);
+    boolean comparable =
+        first.isPresent() && second.isPresent() && a.get().enumType().equals(b.get().enumType());
+    return comparable ? Optional.of(first.equals(second)) : Optional.empty();
   }
 }

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.model.EvidentTransaction;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.SwitchedOffCall;
 import dev.eoslint.analyzer.model.UnreadCall;
 import dev.eoslint.analyzer.rule.Finding;
 import java.util.ArrayList;
@@ -56,6 +57,7 @@ record EffectItems(KafkaApplication application, MainFindings findings) {
     notRun.forEach(item -> byBegin.remove(item.site(), List.of()));
     return Stream.of(
             notRun.stream(),
+            application.protocol().evident().switchedOff().stream().map(EffectItems::ofSwitchedOff),
             new PartialTransactions(application, findings).all(),
             byBegin.entrySet().stream().flatMap(each -> of(each.getKey(), each.getValue())),
             ofUnreadCalls(
@@ -71,6 +73,11 @@ record EffectItems(KafkaApplication application, MainFindings findings) {
             Items.EFFECTS.passed(
                 begin, "No call that was followed in this transaction changes another system."))
         : writes.stream().flatMap(this::of);
+  }
+
+  private static CheckedItem ofSwitchedOff(SwitchedOffCall call) {
+    return Items.EFFECTS.setAside(
+        call.site(), "'%s' does not run, since nothing selects its bean.".formatted(call.name()));
   }
 
   private static CheckedItem ofUnreached(EvidentTransaction transaction) {

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.pipeline.call;
 
 import dev.eoslint.analyzer.dialect.effect.catalogue.HarmlessLibraries;
+import dev.eoslint.analyzer.dialect.effect.idempotency.KafkaTransactions;
 import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
@@ -20,6 +21,7 @@ import dev.eoslint.analyzer.facts.Trace;
 import dev.eoslint.analyzer.facts.TracedStep;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.SwitchedOffCall;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.HashSet;
 import java.util.List;
@@ -119,6 +121,13 @@ public record FlowSemantics(
     new UnreadCalls(unseen, commands).of(call).ifPresent(facts::see);
     if (unseen.writesDatabase(call)) {
       trace.add(Basic.DATABASE_WRITE, call.site(), call.arguments(), call.state(), call.frame());
+    }
+  }
+
+  @Override
+  public void switchedOff(SwitchedOffCall call, State state, Frame frame) {
+    if (KafkaTransactions.surround(state, frame) && !frame.isIn(KafkaTransactions.Topology.class)) {
+      facts.see(call);
     }
   }
 

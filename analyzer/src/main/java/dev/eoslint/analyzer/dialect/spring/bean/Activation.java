@@ -3,16 +3,20 @@ package dev.eoslint.analyzer.dialect.spring.bean;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.dialect.spring.bean.BeanConditions.Match;
 import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaProject;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Answers whether the code of a Spring application runs. A "no" needs a Boot application whose
@@ -27,6 +31,7 @@ public final class Activation {
   private final SpringBeans beans;
   private final UnusedFactories unused;
   private final Map<TypeSymbol, Optional<String>> obstacles = new HashMap<>();
+  private final Map<TypeSymbol, Match> byDefault = new HashMap<>();
 
   /**
    * What never runs has no findings, and only what runs for certain can have errors that rest on
@@ -89,6 +94,46 @@ public final class Activation {
         && !mayBeCreatedByCode(other);
   }
 
+  /**
+   * Returns the rivals that no setting switches on, if another one is on. Code that is off itself
+   * only runs under settings that are not in view, which may select any of them.
+   */
+  public List<TypeSymbol> unselected(List<TypeSymbol> rivals, Frame frame) {
+    List<TypeSymbol> off = rivals.stream().filter(type -> byDefault(type) == Match.NO).toList();
+    return !off.isEmpty()
+            && rivals.stream().anyMatch(type -> byDefault(type) == Match.YES)
+            && frame.entered().stream().noneMatch(caller -> byDefault(caller.owner()) == Match.NO)
+        ? off
+        : List.of();
+  }
+
+  /** Returns whether a condition on {@code type} asks for what the settings fix. */
+  boolean isMet(Annotation condition, TypeSymbol type) {
+    return isOwn(type) && BeanConditions.ofOwnCode(module).isMetByFixedProperties(condition, type);
+  }
+
+  private Match byDefault(TypeSymbol type) {
+    return byDefault.computeIfAbsent(type, this::findDefault);
+  }
+
+  /** Returns whether a bean of the class exists under the settings that the repository holds. */
+  private Match findDefault(TypeSymbol type) {
+    if (!type.isConcreteClass() || type.isLocal() || !isOwn(type)) {
+      return Match.MAYBE;
+    }
+    BeanConditions conditions = new BeanConditions(module, BeanConditions.Unset.STAYS_UNLESS_NAMED);
+    Match match =
+        Stream.concat(
+                Stream.of(type).filter(Components::mayInclude).map(conditions::of),
+                beans
+                    .declaredMakersOf(type)
+                    .map(maker -> conditions.of(maker.owner()).and(conditions.of(maker))))
+            .max(Comparator.naturalOrder())
+            .orElseGet(
+                () -> mayBeBean(type) || mayBeCreatedByReflection(type) ? Match.MAYBE : Match.NO);
+    return match == Match.NO && mayBeCreatedByCode(type, conditions) ? Match.MAYBE : match;
+  }
+
   /** Returns whether Spring never calls {@code method}. */
   boolean excludes(MethodSymbol method) {
     return (!method.declaration().isStatic() && excludes(method.owner()))
@@ -128,7 +173,18 @@ public final class Activation {
         .anyMatch(annotation -> LISTENERS.contains(annotation.simpleName()));
   }
 
+  private boolean mayBeCreatedByReflection(TypeSymbol type) {
+    return module
+        .project()
+        .mentions(
+            type.declaration().name() + ".class", "ServiceLoader", "newInstance", "createBean");
+  }
+
   private boolean mayBeCreatedByCode(TypeSymbol type) {
+    return mayBeCreatedByCode(type, BeanConditions.ofOwnCode(module));
+  }
+
+  private boolean mayBeCreatedByCode(TypeSymbol type, BeanConditions conditions) {
     JavaProject project = module.project();
     String name = type.declaration().name();
     return project.subtypesOf(type).findAny().isPresent()
@@ -136,13 +192,20 @@ public final class Activation {
         || project.mentions(name + "::new")
         || project.filesContaining(name).stream()
             .flatMap(file -> project.typesIn(file).stream())
-            .anyMatch(user -> hasLiveCreation(user, name));
+            .anyMatch(user -> hasLiveCreation(user, type, conditions));
   }
 
-  private boolean hasLiveCreation(TypeSymbol user, String name) {
-    BeanConditions conditions = BeanConditions.ofOwnCode(module);
+  private static boolean hasLiveCreation(
+      TypeSymbol user, TypeSymbol type, BeanConditions conditions) {
     return TreeWalk.find(Expression.Creation.class, user.declaration())
-        .filter(creation -> creation.type().simpleName().equals(name))
+        .filter(creation -> creation.type().simpleName().equals(type.declaration().name()))
+        .filter(
+            creation ->
+                user.resolve(creation.type())
+                    .symbol()
+                    .orElse(type)
+                    .qualifiedName()
+                    .equals(type.qualifiedName()))
         .anyMatch(
             creation ->
                 user.declaredMethods(

@@ -23,17 +23,25 @@ import java.util.stream.Stream;
  * that depend on other beans are left to {@link BackingOff}.
  *
  * <p>Source: {@code OnPropertyCondition} and {@code OnClassCondition} of Spring Boot.
- *
- * @param ofLibrary whether a property that the application leaves out is taken to stay unset
  */
-record BeanConditions(ModuleContext module, boolean ofLibrary) {
+record BeanConditions(ModuleContext module, Unset unset) {
+
+  /** What is assumed of a property or profile that the application's files leave out. */
+  enum Unset {
+    /** A property stays unset, which is the rule for those of a library. */
+    STAYS,
+    /** It stays unset, unless a file for deployment names it. */
+    STAYS_UNLESS_NAMED,
+    MAY_BE_SET
+  }
+
   BeanConditions(ModuleContext module) {
-    this(module, true);
+    this(module, Unset.STAYS);
   }
 
   /** An application has its own beans for a reason, so a deployment may well switch them on. */
   static BeanConditions ofOwnCode(ModuleContext module) {
-    return new BeanConditions(module, false);
+    return new BeanConditions(module, Unset.MAY_BE_SET);
   }
 
   /** Whether conditions hold, in every profile. */
@@ -95,12 +103,21 @@ record BeanConditions(ModuleContext module, boolean ofLibrary) {
 
   private Match onProfiles(Annotation annotation, TypeSymbol scope) {
     return values(annotation, scope, "value")
-        .map(
-            value ->
-                Match.of(
-                    value.text().flatMap(module.configurations().springEnvironment()::activates)))
+        .map(value -> Match.of(value.text().flatMap(this::activates)))
         .max(Comparator.naturalOrder())
         .orElse(Match.MAYBE);
+  }
+
+  private Optional<Boolean> activates(String expression) {
+    SpringEnvironment environment = module.configurations().springEnvironment();
+    return environment
+        .activates(expression)
+        .or(
+            () ->
+                unset == Unset.STAYS_UNLESS_NAMED && seesAllSettings()
+                    ? new DefaultProfiles(module.configurations(), module.project())
+                        .activate(expression)
+                    : Optional.empty());
   }
 
   private Match onProperty(Annotation annotation, TypeSymbol scope, String expectedByDefault) {
@@ -118,6 +135,14 @@ record BeanConditions(ModuleContext module, boolean ofLibrary) {
                 name.map(known -> onProperty(prefix.get() + known, expected.get(), ifMissing))
                     .orElse(Match.MAYBE))
         .reduce(Match.YES, Match::and);
+  }
+
+  boolean isMetByFixedProperties(Annotation condition, TypeSymbol scope) {
+    return condition.simpleName().endsWith("Property")
+        && of(condition, scope) == Match.YES
+        && values(condition, scope, "name", "value")
+            .allMatch(
+                name -> isSettled(prefixOf(condition, scope).orElse("") + name.text().orElse("")));
   }
 
   private static Optional<String> prefixOf(Annotation condition, TypeSymbol scope) {
@@ -169,15 +194,35 @@ record BeanConditions(ModuleContext module, boolean ofLibrary) {
                                                         ? !text.equalsIgnoreCase("false")
                                                         : text.equalsIgnoreCase(expected)))
                                 .orElse(ifMissing.filter(any -> environment.complete())))));
-    return match == Match.NO && !ofLibrary && !isSettled(name) ? Match.MAYBE : match;
+    return match == Match.NO && unset != Unset.STAYS && !isSettled(name) ? Match.MAYBE : match;
   }
 
-  /** Returns whether the files set a property, and nothing else is seen to. */
+  /** Returns whether a property is taken to be as the files have it. */
   private boolean isSettled(String name) {
+    VariableSearch search = new VariableSearch(module.configurations());
+    return seesAllSettings()
+        && (search.isFixed(name)
+            || (unset == Unset.STAYS_UNLESS_NAMED && isNamedNowhere(name, search)));
+  }
+
+  private boolean isNamedNowhere(String name, VariableSearch search) {
+    return !search.maybeSet(name)
+        && search.entriesEndingIn(name).findAny().isEmpty()
+        && module.project().filesContaining(name).stream()
+            .map(module.project()::contentOf)
+            .noneMatch(
+                code ->
+                    code.contains("setProperty")
+                        || code.contains("setDefaultProperties")
+                        || code.contains("SpringApplicationBuilder"))
+        && module.configurations().springEnvironment().views().stream()
+            .allMatch(view -> view.find(name).isEmpty());
+  }
+
+  private boolean seesAllSettings() {
     Configurations configurations = module.configurations();
     return configurations.springEnvironment().complete()
-        && !configurations.hasUnreadPropertySources()
-        && new VariableSearch(configurations).isFixed(name);
+        && !configurations.hasUnreadPropertySources();
   }
 
   private Match onClasses(Annotation annotation, TypeSymbol scope, boolean wanted) {
@@ -189,7 +234,7 @@ record BeanConditions(ModuleContext module, boolean ofLibrary) {
   private Optional<Boolean> exists(String className) {
     // Code that is analyzed for its use of Kafka runs with the classes for it.
     boolean ofKafka =
-        !ofLibrary
+        unset != Unset.STAYS
             && (SpringTypes.isKnown(className)
                 || className.startsWith("org.apache.kafka.clients."));
     return ofKafka || module.project().type(className).isPresent()

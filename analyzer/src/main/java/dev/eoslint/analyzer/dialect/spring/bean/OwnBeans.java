@@ -130,9 +130,10 @@ record OwnBeans(SpringBeans beans, InjectionPoint point, TypeSymbol type) {
         .filter(each -> !each.declaration().annotations().isEmpty());
   }
 
-  private static boolean isConditional(TypeSymbol component) {
+  private boolean isConditional(TypeSymbol component) {
     return component.declaration().annotations().stream()
-        .anyMatch(annotation -> LibraryName.BEAN_CONDITION.matches(annotation.simpleName()));
+        .filter(annotation -> LibraryName.BEAN_CONDITION.matches(annotation.simpleName()))
+        .anyMatch(condition -> !beans.activation().isMet(condition, component));
   }
 
   private static boolean answersTo(TypeSymbol component, String name) {

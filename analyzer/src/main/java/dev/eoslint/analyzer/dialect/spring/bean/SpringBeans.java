@@ -140,6 +140,13 @@ public final class SpringBeans {
                 .toList());
   }
 
+  /** Returns the bean methods that create a {@code type}, whether or not their conditions hold. */
+  Stream<MethodSymbol> declaredMakersOf(TypeSymbol type) {
+    return declared.get().stream()
+        .filter(bean -> isDeclaredAs(bean, type) && bean.creates(type))
+        .map(Bean::method);
+  }
+
   boolean hasMakerOf(TypeSymbol type) {
     return beans.get().stream().anyMatch(bean -> bean.creates(type) && isDeclaredAs(bean, type));
   }

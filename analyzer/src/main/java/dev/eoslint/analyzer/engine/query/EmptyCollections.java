@@ -1,0 +1,244 @@
+package dev.eoslint.analyzer.engine.query;
+
+import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Method;
+import dev.eoslint.analyzer.ir.Statement;
+import dev.eoslint.analyzer.ir.TreeParts;
+import dev.eoslint.analyzer.ir.TypeDeclaration;
+import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Proves that a collection is empty: a running method has made it without elements, and has only
+ * read it and handed it on to here. The heap cannot prove that, since a binder, a mapper or an
+ * earlier record may fill a collection out of sight.
+ */
+public record EmptyCollections(Frame frame) {
+
+  /** Broken code can declare a variable with itself. */
+  private static final int MOST_STEPS = 30;
+
+  private static final Set<String> VIEWS = Set.of("entrySet", "keySet", "values");
+  private static final Set<String> QUESTIONS =
+      Set.of("isEmpty", "size", "get", "contains", "containsKey");
+
+  /** Returns whether a method gives no elements if its receiver has none. */
+  public static boolean keepsEmpty(String method) {
+    return (LibraryMethod.SAME_ELEMENTS.has(method)
+            && !method.equals("collect")
+            && !method.equals("subList"))
+        || LibraryMethod.MAPS.has(method)
+        || method.equals("flatMap")
+        || VIEWS.contains(method);
+  }
+
+  /** Returns whether {@code collection}, an expression of a running method, has no elements. */
+  public boolean contains(Expression collection) {
+    return Syntax.methodAround(collection.site(), frame)
+        .flatMap(method -> kindOf(new ArgumentOrigins.Code(collection, method), 0))
+        .isPresent();
+  }
+
+  private enum Kind {
+    IMMUTABLE,
+    MUTABLE
+  }
+
+  /** Returns nothing unless it is empty. */
+  private Optional<Kind> kindOf(ArgumentOrigins.Code code, int steps) {
+    if (steps > MOST_STEPS) {
+      return Optional.empty();
+    } else if (code.expression() instanceof Expression.Creation made) {
+      String type = code.in().owner().resolve(made.type()).name();
+      return Optional.of(Kind.MUTABLE)
+          .filter(
+              any ->
+                  made.body().isEmpty()
+                      && made.arguments().stream().allMatch(Expression.Literal.class::isInstance))
+          .filter(
+              any ->
+                  LibraryName.MODELED_COLLECTION_CLASS.matches(type)
+                      || LibraryName.MODELED_MAP_CLASS.matches(type));
+    } else if (code.expression() instanceof Expression.Call call) {
+      return ofCall(call, code, steps);
+    } else if (code.expression() instanceof Expression.ArrayCreation array) {
+      return Optional.of(Kind.IMMUTABLE)
+          .filter(
+              any ->
+                  array.elements().isEmpty()
+                      && array.dimensions().stream()
+                          .allMatch(
+                              length ->
+                                  length instanceof Expression.Literal zero
+                                      && zero.text().equals("0")));
+    }
+    return code.expression() instanceof Expression.Name name
+        ? ofVariable(name, code, steps)
+        : Optional.empty();
+  }
+
+  private Optional<Kind> ofCall(Expression.Call call, ArgumentOrigins.Code code, int steps) {
+    if (isEmptyFactory(call, code.in().owner())) {
+      return Optional.of(Kind.IMMUTABLE);
+    } else if (call.scope().isEmpty()) {
+      return resultOf(call, code.in().owner()).flatMap(result -> kindOf(result, steps + 1));
+    }
+    ArgumentOrigins.Code receiver = code.with(call.scope().get());
+    return keepsEmpty(call.name()) || collectsElements(call)
+        ? kindOf(receiver, steps + 1).map(any -> Kind.MUTABLE)
+        : componentOf(receiver, call.name(), steps)
+            .flatMap(given -> kindOf(given, steps + 1))
+            .filter(Kind.IMMUTABLE::equals);
+  }
+
+  /** Returns what a helper without parameters returns at once. */
+  private static Optional<ArgumentOrigins.Code> resultOf(Expression.Call call, TypeSymbol in) {
+    return in.methods(call.name(), 0).stream()
+        .filter(helper -> call.arguments().isEmpty() && in.runsOnly(helper))
+        .findFirst()
+        .flatMap(
+            helper ->
+                helper
+                    .declaration()
+                    .body()
+                    .flatMap(body -> body.statements().stream().findFirst())
+                    .flatMap(
+                        first ->
+                            first instanceof Statement.Return exit
+                                ? exit.value()
+                                : Optional.empty())
+                    .map(result -> new ArgumentOrigins.Code(result, helper)));
+  }
+
+  /** Returns what a running method has passed for a component of the record that it has made. */
+  private Optional<ArgumentOrigins.Code> componentOf(
+      ArgumentOrigins.Code record, String name, int steps) {
+    if (!(record.expression() instanceof Expression.Creation made)) {
+      return onlyValueOf(record)
+          .filter(any -> steps < MOST_STEPS)
+          .flatMap(value -> componentOf(value, name, steps + 1));
+    }
+    List<String> components =
+        record.in().owner().resolve(made.type()).symbol().stream()
+            .filter(type -> type.declaration().kind() == TypeDeclaration.Kind.RECORD)
+            .filter(
+                type ->
+                    type.declaration().methods().stream()
+                        .filter(method -> method.isConstructor() || method.name().equals(name))
+                        .allMatch(Method::isGenerated))
+            .flatMap(type -> FieldChanges.instanceFields(type).stream())
+            .map(field -> field.declaration().name())
+            .toList();
+    return components.contains(name) && components.size() == made.arguments().size()
+        ? Optional.of(record.with(made.arguments().get(components.indexOf(name))))
+        : Optional.empty();
+  }
+
+  private Optional<Kind> ofVariable(Expression.Name name, ArgumentOrigins.Code use, int steps) {
+    if (new LocalDeclarations().of(name, use.in().owner()).isEmpty()) {
+      return use.in()
+          .owner()
+          .fieldInScope(name.identifier())
+          .filter(
+              field ->
+                  field.declaration().isFinal()
+                      && field
+                          .declaration()
+                          .initialiser()
+                          .filter(
+                              value ->
+                                  value instanceof Expression.Call call
+                                      && isEmptyFactory(call, field.owner()))
+                          .isPresent())
+          .map(any -> Kind.IMMUTABLE);
+    }
+    return unassigned(use)
+        .filter(variable -> new ArgumentOrigins(frame).isLeftOut(variable, use.in()))
+        .map(any -> Kind.IMMUTABLE)
+        .or(() -> onlyValueOf(use).flatMap(value -> kindOf(value, steps + 1)))
+        .filter(kind -> kind == Kind.IMMUTABLE || isOnlyRead(name, use.in()));
+  }
+
+  private Optional<ArgumentOrigins.Code> onlyValueOf(ArgumentOrigins.Code use) {
+    return unassigned(use)
+        .flatMap(
+            variable ->
+                variable
+                    .initialiser()
+                    .map(use::with)
+                    .or(() -> new ArgumentOrigins(frame).argumentFor(use)));
+  }
+
+  /**
+   * Returns the local variable or parameter that {@code use} names, if it keeps its first value.
+   */
+  private static Optional<Variable> unassigned(ArgumentOrigins.Code use) {
+    return use.expression() instanceof Expression.Name name
+            && use.variable().equals(new LocalDeclarations().of(name, use.in().owner()))
+            && CallStack.partsOf(use.in(), Expression.class)
+                .flatMap(code -> code.assigned().stream())
+                .noneMatch(target -> target.isName(name.identifier()))
+        ? use.variable()
+        : Optional.empty();
+  }
+
+  private static boolean isEmptyFactory(Expression.Call call, TypeSymbol in) {
+    return call.arguments().isEmpty()
+        && (call.name().equals("of") || call.name().startsWith("empty"))
+        && call.scope()
+            .flatMap(Expression::dottedName)
+            .flatMap(in::resolveName)
+            .filter(type -> type.name().startsWith("java.util."))
+            .isPresent();
+  }
+
+  private static boolean collectsElements(Expression.Call call) {
+    return call.name().equals("collect")
+        && call.arguments().size() == 1
+        && call.arguments().get(0) instanceof Expression.Call collector
+        && (collector.name().equals("toList") || collector.name().equals("toSet"));
+  }
+
+  /** Returns whether each mention of a variable, other than {@code use}, leaves it as it is. */
+  private static boolean isOnlyRead(Expression.Name use, MethodSymbol method) {
+    Set<Site> reads =
+        Stream.of(
+                Stream.<Expression>of(use),
+                CallStack.partsOf(method, Statement.Loop.class)
+                    .flatMap(loop -> loop.iterable().stream()),
+                CallStack.partsOf(method, Expression.class).flatMap(EmptyCollections::readBy))
+            .flatMap(each -> each)
+            .map(Expression::site)
+            .collect(Collectors.toSet());
+    return CallStack.partsOf(method, Expression.Name.class)
+        .allMatch(name -> !name.isName(use.identifier()) || reads.contains(name.site()));
+  }
+
+  private static Stream<Expression> readBy(Expression code) {
+    if (!(code instanceof Expression.Call call)) {
+      return code instanceof Expression.Binary ? TreeParts.of(code).stream() : Stream.empty();
+    }
+    String method = call.name();
+    if (Reporting.isReport(method) || method.equals("isEmpty") || method.equals("isNotEmpty")) {
+      return TreeParts.of(call).stream();
+    }
+    return call
+        .scope()
+        .filter(
+            any ->
+                keepsEmpty(method)
+                    || LibraryMethod.FOR_EACH.has(method)
+                    || QUESTIONS.contains(method))
+        .stream();
+  }
+}
