@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.Val;
 import dev.eoslint.analyzer.model.Site;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class LookupsTest {
@@ -40,6 +41,7 @@ class LookupsTest {
         written.fields(),
         written.is(Data.AFFIXED),
         Map.of(),
-        new Site("Inbox.java", 1, 1, 1, 1));
+        new Site("Inbox.java", 1, 1, 1, 1),
+        Set.of());
   }
 }
