@@ -13,6 +13,8 @@ import dev.eoslint.analyzer.dialect.effect.persistence.CqlBuilders;
 import dev.eoslint.analyzer.dialect.effect.persistence.DatabaseTransactions;
 import dev.eoslint.analyzer.dialect.effect.persistence.EntityMappings;
 import dev.eoslint.analyzer.dialect.effect.persistence.EntityWrites;
+import dev.eoslint.analyzer.dialect.effect.persistence.JooqFields;
+import dev.eoslint.analyzer.dialect.effect.persistence.JooqRecords;
 import dev.eoslint.analyzer.dialect.effect.persistence.LoadedEntities;
 import dev.eoslint.analyzer.dialect.effect.persistence.MapStructMappers;
 import dev.eoslint.analyzer.dialect.effect.persistence.MapperStatements;
@@ -95,6 +97,8 @@ public final class EffectDialect implements Dialect {
             new DatabaseTransactions(catalogue, reporter),
             new SessionStatements(executions, files),
             new CqlBuilders(),
+            new JooqFields(project),
+            new JooqRecords(executions),
             new CatalogueCalls(catalogue, versions, reporter, interceptors),
             new GrpcStubs(project, catalogue, reporter, interceptors),
             new MessageBuilders(project),

@@ -98,6 +98,8 @@ final class UntypedClients {
       return Optional.of(REST_TEMPLATE);
     } else if (method.equals("prepareStatement") || method.equals("createStatement")) {
       return Optional.of(CONNECTION);
+    } else if (call.type().isEmpty() && isOnJooq(call)) {
+      return Optional.of("org.jooq.DSLContext");
     } else if (method.startsWith("opsFor")) {
       return Optional.of("org.springframework.data.redis.core.RedisTemplate");
     }
@@ -114,5 +116,19 @@ final class UntypedClients {
         .flatMap(Expression.Call::scope)
         .flatMap(Expression::simpleName)
         .map(BY_VARIABLE::get);
+  }
+
+  /** A base class in a library hands out the context, as in {@code getDslContext().update(T)}. */
+  private static boolean isOnJooq(Invocation call) {
+    return call.frame().type().project().mentions("org.jooq.", ".tables.", ".Tables")
+        && (call.method().equals("insertInto")
+            || Syntax.receiverAt(call.site(), call.frame())
+                .flatMap(
+                    code ->
+                        code instanceof Expression.Call getter
+                            ? Optional.of(getter.name())
+                            : code.variableName())
+                .filter(LibraryName.JOOQ_CONTEXT::matches)
+                .isPresent());
   }
 }

@@ -1,237 +1,218 @@
 package dev.eoslint.analyzer.dialect.effect.persistence;
 
-import dev.eoslint.analyzer.dialect.effect.sql.SqlClassifier;
-import dev.eoslint.analyzer.engine.domain.Frame;
-import dev.eoslint.analyzer.engine.query.Syntax;
-import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.Expression.Call;
-import dev.eoslint.analyzer.model.Site;
-import java.util.ArrayList;
-import java.util.Collections;
+import dev.eoslint.analyzer.dialect.effect.call.CallObjects;
+import dev.eoslint.analyzer.dialect.effect.call.Draft;
+import dev.eoslint.analyzer.dialect.effect.persistence.JooqQuery.Part;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Translates a chain of jOOQ's calls into SQL, so that it is judged as the written statement is:
- * {@code update(T).set(N, N.plus(1))} becomes {@code UPDATE t SET n = n + ?}.
- *
- * <p>It reads the syntax, because the generated tables and columns are rarely among the sources.
- * Only plain inserts, and updates that calculate a column from itself, are translated. The value in
- * any other {@code set} may be an expression that was built elsewhere.
+ * Translates the calls that build a query of jOOQ into SQL, so that it is judged as the written
+ * statement is: {@code update(T).set(T.N, T.N.plus(1))} becomes {@code UPDATE t SET n = (n + 1)}.
  */
-record JooqStatements(Site site, Frame frame) {
-  private static final Set<String> NAMING = Set.of("table", "field", "name");
-  private static final Map<String, String> OPERATORS =
-      Map.of(
-          "plus",
-          "+",
-          "add",
-          "+",
-          "minus",
-          "-",
-          "sub",
-          "-",
-          "subtract",
-          "-",
-          "mul",
-          "*",
-          "times",
-          "*");
-  private static final Map<String, String> COMPARISONS =
-      Map.of("eq", "=", "equal", "=", "ne", "<>", "lt", "<", "le", "<=", "gt", ">", "ge", ">=");
+final class JooqStatements {
+  private final Invocation call;
+  private final JooqQuery query;
+  private final List<JooqTerm> arguments;
+  private final List<String> names;
 
-  /** Returns the statement that the call at {@code site} executes, if all of it is understood. */
-  Optional<String> text() {
-    return Syntax.receiverAt(site, frame).flatMap(this::textOf);
+  private JooqStatements(Invocation call, Draft draft) {
+    this.call = call;
+    this.query = new JooqQuery(draft);
+    this.arguments = JooqTerm.argumentsOf(call);
+    this.names = JooqTerm.namesIn(call);
   }
 
-  /**
-   * Returns the statement that the call at {@code site} is given, as an inherited {@code
-   * execute(query)} is.
-   */
-  Optional<String> textOfArgument() {
-    return Syntax.argumentsAt(site, frame).findFirst().flatMap(this::textOf);
+  /** Adds what one call says to the statement of {@code draft}. */
+  static void add(Invocation call, Draft draft) {
+    JooqStatements translation = new JooqStatements(call, draft);
+    if (draft.sql().isEmpty()) {
+      translation.start();
+    } else if (draft.attributes().containsKey(Part.VERB.name())) {
+      translation.clause();
+      translation.query.finish();
+    }
   }
 
-  private Optional<String> textOf(Expression query) {
-    List<Call> chain =
-        chain(
-            query
-                .simpleName()
-                .flatMap(name -> Syntax.initialiserOf(name, site, frame))
-                .orElse(query));
-    for (int index = 0; index < chain.size(); index++) {
-      Call start = chain.get(index);
-      List<Call> clauses = chain.subList(index + 1, chain.size());
-      if (start.name().equals("insertInto")) {
-        return first(start)
-            .flatMap(table -> insert(table, start, clauses))
-            .or(() -> insertOfUnknownRow(start, clauses));
-      } else if (start.name().equals("update")) {
-        return first(start).flatMap(table -> update(table, clauses));
+  /** Returns the queries that a call is given, as a batch or an inherited {@code execute} is. */
+  static Optional<Draft> givenTo(Invocation call) {
+    CallObjects objects = new CallObjects(call);
+    List<Optional<Draft>> queries =
+        call.arguments().stream()
+            .flatMap(given -> objects.elementsOf(given).orElse(List.of(given)).stream())
+            .flatMap(each -> each.alternatives().stream())
+            .filter(
+                each ->
+                    objects
+                        .typeOf(each)
+                        .filter(type -> type.startsWith(JooqTerm.PACKAGE))
+                        .isPresent())
+            .map(objects::draftOf)
+            .toList();
+    if (queries.stream()
+        .flatMap(Optional::stream)
+        .noneMatch(each -> each.attributes().containsKey(Part.VERB.name()))) {
+      return Optional.empty();
+    }
+    Draft all = Draft.empty();
+    queries.forEach(each -> each.ifPresent(all::add));
+    all.attributes().remove(Part.VERB.name());
+    all.sql(
+        CallObjects.constant(
+            queries.stream()
+                .map(
+                    each ->
+                        each.flatMap(Draft::sql).flatMap(AbstractValue::text).orElse(JooqTerm.HOLE))
+                .distinct()
+                .collect(Collectors.joining("; "))));
+    return Optional.of(all);
+  }
+
+  private void start() {
+    String table = names.stream().findFirst().orElse(JooqTerm.HOLE);
+    switch (call.method()) {
+      case "insertInto" -> {
+        query.start("INSERT", table);
+        query.put(Part.COLUMNS, listed(1));
+      }
+      case "update" -> query.start("UPDATE", table);
+      case "mergeInto" -> query.start("MERGE", table);
+      case "delete", "deleteFrom", "truncate" -> query.start("DELETE", table);
+      case "selectFrom" -> query.start("SELECT", table);
+      case "select", "selectDistinct", "selectOne", "selectZero", "selectCount" -> {
+        query.start("SELECT", "");
+        query.put(Part.COLUMNS, listed(0));
+      }
+      default -> {
+        whole(table);
+        return;
       }
     }
-    return Optional.empty();
+    query.finish();
   }
 
-  private static List<Call> chain(Expression end) {
-    List<Call> calls = new ArrayList<>();
-    for (Expression each = end; each instanceof Call call; each = call.scope().orElse(null)) {
-      calls.add(call);
+  /** A batch or a fetch takes queries, a text of SQL, or a table with conditions. */
+  private void whole(String table) {
+    Optional<Draft> given = givenTo(call);
+    AbstractValue first = call.argumentOrOpaque(0);
+    if (given.isPresent()) {
+      query.draft().add(given.get());
+    } else if (first.text().isPresent()
+        || table.equals(JooqTerm.HOLE)
+        || !call.method().startsWith("fetch")) {
+      query.draft().sql(first);
+      query.draft().parameters(call.arguments().stream().skip(1).toList());
+    } else {
+      query.start("SELECT", table);
+      restrict("AND", "%s", 1);
+      query.finish();
     }
-    Collections.reverse(calls);
-    return calls;
   }
 
-  private Optional<String> insert(String table, Call start, List<Call> clauses) {
-    List<Expression> columns =
-        new ArrayList<>(start.arguments().subList(1, start.arguments().size()));
-    List<Expression> returned = new ArrayList<>();
-    for (Call clause : clauses) {
-      if (isAssignment(clause)) {
-        columns.add(clause.arguments().get(0));
-      } else if (clause.name().equals("columns")) {
-        columns.addAll(clause.arguments());
-      } else if (isReturning(clause)) {
-        returned.addAll(clause.arguments());
-      } else if (!clause.name().equals("values")) {
-        return Optional.empty();
+  private void clause() {
+    String conflict = query.get(Part.CONFLICT);
+    switch (call.method()) {
+      case "columns" -> query.put(Part.COLUMNS, listed(0));
+      case "values" -> values();
+      case "set" -> set();
+      case "setNull" ->
+          query.set(listed(0), new JooqTerm(Optional.empty(), new AbstractValue.Null()));
+      case "setAllToExcluded",
+          "setNonKeyToExcluded",
+          "setNonPrimaryKeyToExcluded",
+          "setNonConflictingKeyToExcluded" ->
+          setUnseen();
+      case "select" -> query.put(Part.SOURCE, listed(0));
+      case "onConflict" ->
+          query.put(
+              Part.CONFLICT,
+              names.isEmpty() || names.contains(JooqTerm.HOLE)
+                  ? "ON CONFLICT"
+                  : "ON CONFLICT (" + listed(0) + ")");
+      case "onConflictOnConstraint" -> query.put(Part.CONFLICT, "ON CONFLICT ON CONSTRAINT named");
+      case "onConflictDoNothing", "onDuplicateKeyIgnore" ->
+          query.put(Part.CONFLICT, "ON CONFLICT DO NOTHING");
+      case "onDuplicateKeyUpdate" -> query.put(Part.CONFLICT, "ON DUPLICATE KEY UPDATE");
+      case "doNothing" -> query.put(Part.CONFLICT, conflict + " DO NOTHING");
+      case "doUpdate" -> query.put(Part.CONFLICT, conflict + " DO UPDATE SET");
+      case "whenNotMatchedThenInsert" -> query.put(Part.SOURCE, "INSERT");
+      case "whenMatchedThenUpdate", "thenUpdate" -> query.put(Part.SOURCE, "");
+      case "returning", "returningResult" -> query.put(Part.RETURNING, listed(0));
+      case "where", "and", "on", "whenMatchedAnd" -> restrict("AND", "%s", 0);
+      case "or" -> restrict("OR", "%s", 0);
+      case "andNot" -> restrict("AND", "NOT %s", 0);
+      case "whereExists", "andExists" -> restrict("AND", "EXISTS (%s)", 0);
+      case "whereNotExists", "andNotExists" -> restrict("AND", "NOT EXISTS (%s)", 0);
+      case "orNot", "orExists", "orNotExists" -> query.restrict("OR", JooqTerm.HOLE);
+      default -> tables();
+    }
+  }
+
+  private void tables() {
+    if (query.get(Part.VERB).equals("SELECT")
+        && (call.method().equals("from") || Words.of(call.method()).contains("join"))) {
+      query.put(
+          Part.TABLE,
+          Stream.concat(
+                  Stream.of(query.get(Part.TABLE)).filter(known -> !known.isEmpty()),
+                  names.stream())
+              .collect(Collectors.joining(" JOIN ")));
+    }
+  }
+
+  private void restrict(String operator, String form, int first) {
+    List<JooqTerm> conditions = arguments.subList(first, arguments.size());
+    conditions.forEach(each -> query.draft().nextParameter(each.value()));
+    // A condition in plain SQL is followed by its parameters.
+    conditions.stream()
+        .findFirst()
+        .flatMap(each -> each.value().text())
+        .map(plain -> Stream.of("(" + plain + ")"))
+        .orElseGet(() -> conditions.stream().map(each -> each.sql().orElse(JooqTerm.HOLE)))
+        .forEach(text -> query.restrict(operator, form.formatted(text)));
+  }
+
+  private void values() {
+    List<String> columns =
+        Stream.of(query.get(Part.COLUMNS).split(",", -1)).filter(name -> !name.isEmpty()).toList();
+    if (query.get(Part.VERB).equals("INSERT")) {
+      for (int index = 0; index < arguments.size(); index++) {
+        query.set(
+            columns.size() == arguments.size() ? columns.get(index) : JooqTerm.HOLE,
+            arguments.get(index));
       }
     }
-    String values = String.join(", ", Collections.nCopies(columns.size(), "?"));
-    String returning = joined(returned, this::name, ", ").map(" RETURNING "::concat).orElse("");
-    return joined(columns, this::name, ", ")
-        .map(
-            names ->
-                "INSERT INTO %s (%s) VALUES (%s)%s".formatted(table, names, values, returning));
   }
 
-  /**
-   * {@code set(record)} hides the columns, but only a clause such as {@code onConflict} provides
-   * for a repetition.
-   */
-  private Optional<String> insertOfUnknownRow(Call start, List<Call> clauses) {
-    return clauses.stream().anyMatch(clause -> clause.name().startsWith("on"))
-        ? Optional.empty()
-        : Optional.of("INSERT INTO %s %s".formatted(first(start).orElse(""), SqlClassifier.HOLE));
-  }
-
-  private Optional<String> update(String table, List<Call> clauses) {
-    List<Call> assignments = clauses.stream().filter(JooqStatements::isAssignment).toList();
-    if (assignments.stream().allMatch(each -> operatorOnItself(each).isEmpty())) {
-      return Optional.empty();
+  /** Of a merge, only the update of a row that is there can add up. */
+  private void set() {
+    if (query.get(Part.SOURCE).equals("INSERT")) {
+      return;
+    } else if (arguments.size() == 2) {
+      query.set(names.get(0), arguments.get(1));
+      return;
     }
-    List<Call> filters =
-        clauses.stream().filter(each -> !isAssignment(each) && !isReturning(each)).toList();
-    Optional<String> where =
-        filters.isEmpty()
-            ? Optional.of("")
-            : joined(filters, this::filter, " AND ").map(" WHERE "::concat);
-    return joined(assignments, this::assignment, ", ")
-        .flatMap(set -> where.map(("UPDATE " + table + " SET " + set)::concat));
-  }
-
-  private static boolean isAssignment(Call clause) {
-    return clause.name().equals("set") && clause.arguments().size() == 2;
-  }
-
-  private static boolean isReturning(Call clause) {
-    return clause.name().startsWith("returning");
-  }
-
-  private Optional<String> assignment(Call set) {
-    return first(set)
-        .map(
-            column ->
-                operatorOnItself(set)
-                    .map(operator -> "%1$s = %1$s %2$s ?".formatted(column, operator))
-                    .orElse(column + " = ?"));
-  }
-
-  /** Returns {@code +} for {@code set(N, N.plus(1))} and {@code set(N, coalesce(N, 0).plus(1))}. */
-  private Optional<String> operatorOnItself(Call set) {
-    Optional<String> column = first(set);
-    if (column.isEmpty() || !(set.arguments().get(1) instanceof Call value)) {
-      return Optional.empty();
+    AbstractValue given = call.argumentOrOpaque(0);
+    CallObjects objects = new CallObjects(call);
+    if (objects.mapOf(given).isPresent()
+        || objects.typeOf(given).filter(type -> type.endsWith("Map")).isPresent()) {
+      // Unlike a record, a map can hold expressions.
+      query.set(JooqTerm.HOLE, new JooqTerm(Optional.of(JooqTerm.HOLE), given));
+    } else {
+      new JooqRow(given, call).addTo(query);
     }
-    return value
-        .scope()
-        .filter(
-            operand ->
-                name(operand).equals(column)
-                    || (operand instanceof Call inner
-                        && inner.name().equals("coalesce")
-                        && first(inner).equals(column)))
-        .map(any -> OPERATORS.get(value.name()));
   }
 
-  private Optional<String> filter(Call clause) {
-    return clause.name().equals("where") || clause.name().equals("and")
-        ? joined(clause.arguments(), this::condition, " AND ")
-        : Optional.empty();
+  private void setUnseen() {
+    query.set(JooqTerm.HOLE, new JooqTerm(Optional.empty(), AbstractValue.opaque()));
   }
 
-  private Optional<String> condition(Expression test) {
-    if (!(test instanceof Call call) || call.scope().isEmpty() || call.arguments().size() != 1) {
-      return Optional.empty();
-    }
-    Expression left = call.scope().get();
-    return call.name().equals("and")
-        ? joined(List.of(left, call.arguments().get(0)), this::condition, " AND ")
-        : Optional.ofNullable(COMPARISONS.get(call.name()))
-            .flatMap(operator -> name(left).map(column -> column + " " + operator + " ?"));
-  }
-
-  private Optional<String> first(Call call) {
-    return call.arguments().stream().findFirst().flatMap(this::name);
-  }
-
-  /**
-   * Returns the table or column in {@code field("total")}, a variable for it, or {@code T.TOTAL}.
-   */
-  private Optional<String> name(Expression written) {
-    Optional<Expression> declared =
-        written
-            .variableName()
-            .flatMap(
-                variable ->
-                    Syntax.initialiserOf(variable, site, frame)
-                        .or(
-                            () ->
-                                frame
-                                    .type()
-                                    .fieldInScope(variable)
-                                    .flatMap(field -> field.declaration().initialiser())));
-    return spelled(declared.orElse(written));
-  }
-
-  private static Optional<String> spelled(Expression written) {
-    if (written instanceof Call call) {
-      return call.arguments().stream()
-          .findFirst()
-          .filter(any -> NAMING.contains(call.name()))
-          .flatMap(
-              first ->
-                  first instanceof Expression.Literal literal
-                      ? Optional.of(literal.text())
-                      : spelled(first));
-    }
-    return written
-        .lastName()
-        .filter(constant -> constant.equals(constant.toUpperCase(Locale.ROOT)))
-        .map(constant -> constant.toLowerCase(Locale.ROOT));
-  }
-
-  /** Returns the texts of {@code parts}, if there are any and each has one. */
-  private static <T> Optional<String> joined(
-      List<T> parts, Function<T, Optional<String>> text, String delimiter) {
-    List<String> texts = parts.stream().flatMap(part -> text.apply(part).stream()).toList();
-    return !parts.isEmpty() && texts.size() == parts.size()
-        ? Optional.of(String.join(delimiter, texts))
-        : Optional.empty();
+  private String listed(int first) {
+    return names.stream().skip(first).collect(Collectors.joining(","));
   }
 }

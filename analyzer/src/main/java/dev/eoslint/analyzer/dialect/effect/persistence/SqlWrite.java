@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.dialect.effect.persistence;
 
-import dev.eoslint.analyzer.dialect.effect.call.CallObjects;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
 import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
 import dev.eoslint.analyzer.dialect.effect.call.OperationName;
@@ -47,13 +46,9 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
       return Optional.empty();
     }
     Draft draft = Draft.empty();
-    draft.sql(
-        new JooqStatements(call.site(), call.frame())
-            .textOfArgument()
-            .map(CallObjects::constant)
-            .orElse(call.arguments().get(0)));
+    draft.sql(call.arguments().get(0));
     draft.parameters(call.arguments().subList(1, call.arguments().size()));
-    return Optional.of(of(draft, call.state()))
+    return Optional.of(of(JooqStatements.givenTo(call).orElse(draft), call.state()))
         .filter(sql -> sql.statement.table().isPresent())
         .map(sql -> sql.describe(call));
   }

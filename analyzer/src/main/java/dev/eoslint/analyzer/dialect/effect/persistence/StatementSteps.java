@@ -48,12 +48,7 @@ public record StatementSteps(
                           .map(CallObjects::constant))
               .ifPresent(this::sql);
       case TABLE -> objects.argument(step, 0).ifPresent(this::insertInto);
-      case CHAIN ->
-          draft.sql(
-              new JooqStatements(invocation.site(), invocation.frame())
-                  .text()
-                  .map(CallObjects::constant)
-                  .orElseGet(AbstractValue::opaque));
+      case CHAIN -> JooqStatements.add(invocation, draft);
       case GENERATED -> draft.mark(Draft.Mark.GENERATED_KEY);
       case KEYS ->
           objects
