@@ -5,6 +5,7 @@ local M = {}
 -- By name, since Neovim has no file type for some of these.
 local file_patterns = {
   '*.java', '*.kt', '*.gradle.kts', '*.scala', '*.groovy', '*.gradle', '*.versions.toml',
+  '*.avsc', '*.avdl', '*.proto',
   '*.properties', 'spring.factories', '*.AutoConfiguration.imports', '*.yml', '*.yaml', '*.json',
   '*.xml', '*.conf', '*.hocon', '*.cfg', '*.config', '*.props', '.env', '.env.*', '*.env', '*.sh',
   '*.bash', '*.sql', '*.cql', '*.lua',

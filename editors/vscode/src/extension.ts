@@ -5,6 +5,7 @@ import { serverCommand } from "./serverCommand";
 /** By name, since other extensions give these files language ids of their own. */
 const FILE_PATTERNS = [
   "*.java", "*.kt", "*.gradle.kts", "*.scala", "*.groovy", "*.gradle", "*.versions.toml",
+  "*.avsc", "*.avdl", "*.proto",
   "*.properties", "spring.factories", "*.AutoConfiguration.imports", "*.yml", "*.yaml", "*.json",
   "*.xml", "*.conf", "*.hocon", "*.cfg", "*.config", "*.props", ".env", ".env.*", "*.env", "*.sh",
   "*.bash", "*.sql", "*.cql", "*.lua",

@@ -40,7 +40,8 @@ final class Syntax {
       case YAML -> ConfigReaders.yaml().read(text).notices();
       case JSON -> ConfigReaders.json().read(text).notices();
       case XML -> xmlNotices(text);
-      case PROPERTIES, HOCON, DOTENV, SHELL, SQL, LUA, GRADLE, OTHER_JVM_SOURCE -> List.of();
+      case PROPERTIES, HOCON, MESSAGE_SCHEMA, DOTENV, SHELL, SQL, LUA, GRADLE, OTHER_JVM_SOURCE ->
+          List.of();
     };
   }
 

@@ -123,6 +123,7 @@ public final class ApplicationReader {
             dialects,
             options.progress(),
             Map.of(),
+            options.classPaths().builtIn(),
             options.demand());
     AnalyzedUnits analyzed =
         AnalyzedUnits.of(

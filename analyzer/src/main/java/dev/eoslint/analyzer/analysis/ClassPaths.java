@@ -16,14 +16,16 @@ import java.util.Set;
  * @param common the jars of the applications that a run reports on, if no build tool tells theirs
  * @param declared the classes whose effects the settings state, and which are therefore not read
  * @param cache the folder for what is derived from jars
+ * @param builtIn the root of the tree whose generated sources are read
  */
 public record ClassPaths(
     Map<String, List<Path>> ofModules,
     List<Path> common,
     Set<String> declared,
-    Optional<Path> cache) {
+    Optional<Path> cache,
+    Optional<Path> builtIn) {
   public static final ClassPaths NONE =
-      new ClassPaths(Map.of(), List.of(), Set.of(), Optional.empty());
+      new ClassPaths(Map.of(), List.of(), Set.of(), Optional.empty(), Optional.empty());
 
   public ClassPaths {
     ofModules = Map.copyOf(ofModules);

@@ -65,6 +65,7 @@ final class UnitAnalysis {
       Workspace workspace,
       SourceTree sources,
       ConfigurationFiles configuration,
+      GeneratedSources generated,
       ModulePart part) {
     this.programs = part.programs();
     Set<SourceFile> foreign = part.foreign();
@@ -75,12 +76,14 @@ final class UnitAnalysis {
     this.workspace = workspace;
     this.frontend = new JavaFrontend(sources);
     ModuleFiles files = workspace.files().readingFrom(sources);
+    SourceTree tree = files.treeOf(unit.classPath());
     this.project =
         new JavaProject(
-            files.treeOf(unit.classPath()),
+            tree,
             foreign,
             frontend,
-            name -> semantics.stream().anyMatch(each -> each.knowsType(name)));
+            name -> semantics.stream().anyMatch(each -> each.knowsType(name)),
+            new UnitOutlines(tree, inputs.classPath(), generated));
     Configurations withoutJars =
         new Configurations(
             unit,
@@ -143,9 +146,10 @@ final class UnitAnalysis {
       UnitInputs inputs,
       Workspace workspace,
       SourceTree sources,
-      ConfigurationFiles configuration) {
+      ConfigurationFiles configuration,
+      GeneratedSources generated) {
     Function<ModulePart, UnitAnalysis> of =
-        part -> new UnitAnalysis(inputs, workspace, sources, configuration, part);
+        part -> new UnitAnalysis(inputs, workspace, sources, configuration, generated, part);
     Supplier<UnitAnalysis> ofWhole = () -> of.apply(ModulePart.WHOLE);
     UnitAnalysis whole = ofWhole.get();
     try {

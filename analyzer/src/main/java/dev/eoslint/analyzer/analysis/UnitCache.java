@@ -50,12 +50,14 @@ final class UnitCache {
   private record Entry(
       UnitInputs inputs,
       ReadSet reads,
+      GeneratedSources generated,
       Map<SourceFile, Optional<ConfigFile>> configuration,
       UnitFacts facts) {
 
     boolean holdsFor(UnitInputs current, Workspace workspace) {
       return inputs.cover(current)
           && reads.holdsIn(workspace.files().treeOf(current.visible()))
+          && generated.areUnchangedIn(workspace.builtModulesOf(current.unit()))
           && configuration.entrySet().stream()
               .allMatch(
                   file -> workspace.configuration().read(file.getKey()).equals(file.getValue()));
@@ -77,11 +79,12 @@ final class UnitCache {
     ReadSet reads = new ReadSet(visible, budget::charge);
     SourceTree tracked = reads.track(visible);
     ConfigurationFiles configuration = workspace.configuration().readingFrom(tracked);
+    GeneratedSources generated = new GeneratedSources(workspace.builtModulesOf(inputs.unit()));
     UnitFacts facts;
     try {
       facts =
           withInventory(
-              UnitAnalysis.run(inputs, workspace, tracked, configuration),
+              UnitAnalysis.run(inputs, workspace, tracked, configuration, generated),
               inputs.unit(),
               workspace,
               tracked);
@@ -89,7 +92,9 @@ final class UnitCache {
       facts = UnitAnalysis.abandoned(inputs, workspace);
     }
     facts = facts.withOverrun(budget.overrun());
-    entries.put(inputs.unit().main(), new Entry(inputs, reads, configuration.readSoFar(), facts));
+    entries.put(
+        inputs.unit().main(),
+        new Entry(inputs, reads, generated, configuration.readSoFar(), facts));
     return facts;
   }
 

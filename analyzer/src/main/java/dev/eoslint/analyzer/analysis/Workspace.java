@@ -11,8 +11,11 @@ import dev.eoslint.analyzer.project.AnalysisUnit;
 import dev.eoslint.analyzer.project.ModuleFiles;
 import dev.eoslint.analyzer.project.Modules;
 import dev.eoslint.analyzer.source.Progress;
+import dev.eoslint.analyzer.source.path.FileNames;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** What all units of a tree share. Safe to read from several threads. */
 record Workspace(
@@ -26,7 +29,16 @@ record Workspace(
     List<Dialect> dialects,
     Progress progress,
     Map<ApplicationModule, ClassPath> classPaths,
+    Optional<Path> builtIn,
     Demand demand) {
+
+  /** Returns the folders in which the build of a unit has run; none if its output is not read. */
+  List<Path> builtModulesOf(AnalysisUnit unit) {
+    return builtIn.stream()
+        .flatMap(
+            root -> unit.classPath().stream().map(module -> FileNames.resolve(root, module.root())))
+        .toList();
+  }
 
   ClassPath classPathOf(AnalysisUnit unit) {
     return classPaths.getOrDefault(unit.main(), ClassPath.UNKNOWN);
@@ -45,6 +57,7 @@ record Workspace(
         dialects,
         progress,
         jars.classPaths(),
+        builtIn,
         demand);
   }
 
@@ -60,6 +73,7 @@ record Workspace(
         dialects,
         progress,
         classPaths,
+        builtIn,
         demand);
   }
 }

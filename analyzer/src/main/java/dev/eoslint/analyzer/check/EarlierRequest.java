@@ -63,7 +63,7 @@ record EarlierRequest(LintRequest request, LintResult current, Path copy, List<S
    * A module that the build tool no longer speaks for keeps its jars, or their findings were new.
    */
   private LibrarySettings libraries(List<ResolvedModule> kept) {
-    LibrarySettings libraries = request.settings().libraries();
+    LibrarySettings libraries = request.settings().libraries().forCopyOf(request.root());
     Set<Path> folders = kept.stream().map(ResolvedModule::folder).collect(Collectors.toSet());
     Stream<Path> ofOthers =
         request.modules().stream()

@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.lint.peer.PeerFiles;
 import dev.eoslint.analyzer.project.EnclosingProject;
 import dev.eoslint.analyzer.project.Project;
 import dev.eoslint.analyzer.source.BaselineName;
+import dev.eoslint.analyzer.source.GeneratedFiles;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceRequest;
 import dev.eoslint.analyzer.source.SourceTree;
@@ -48,6 +49,7 @@ public final class InputDigest {
                 Stream.of(BaselineName.in(request.folders().baselineFolder())),
                 sources.files().stream().map(SourceFile::location),
                 peers.locations().stream(),
+                generated(request),
                 jars(request))
             .flatMap(each -> each);
     return LibraryCache.key(
@@ -79,6 +81,12 @@ public final class InputDigest {
             request.settings().includeTests(),
             ConfigurationOption.filesOf(request));
     return Project.read(scope, request.modules()).sources();
+  }
+
+  private static Stream<Path> generated(LintRequest request) {
+    return request.modules().stream()
+        .filter(any -> request.settings().libraries().read())
+        .flatMap(module -> GeneratedFiles.in(module.folder()).stream());
   }
 
   private static Stream<Path> jars(LintRequest request) {

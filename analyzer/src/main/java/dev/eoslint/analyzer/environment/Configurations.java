@@ -371,6 +371,7 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
                     && file.kind() != FileKind.SQL
                     && file.kind() != FileKind.LUA)
         .filter(file -> file.kind() != FileKind.OTHER_JVM_SOURCE && !file.test())
+        .filter(file -> file.kind() != FileKind.MESSAGE_SCHEMA)
         .filter(
             file ->
                 !(SpringEnvironment.reads(file.path()) && Environments.isDevelopment(file.name())));

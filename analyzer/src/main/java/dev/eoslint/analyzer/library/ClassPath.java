@@ -52,6 +52,15 @@ public record ClassPath(List<Jar> jars, List<Path> listed) {
         : Optional.of(false).filter(absent -> complete);
   }
 
+  /** Returns what a class declares, from the first jar that has it, be its code read or not. */
+  public Optional<ClassOutline> outlineOf(String qualifiedName) {
+    return jars.isEmpty()
+        ? Optional.empty()
+        : withPackage(packageOf(qualifiedName))
+            .flatMap(jar -> OutlineReader.read(jar.archive(), entryOf(qualifiedName)).stream())
+            .findFirst();
+  }
+
   /** Returns a class and all that it extends or implements, as far as the jars show. */
   public Set<String> lineageOf(String qualifiedName) {
     Set<String> lineage = new TreeSet<>();
@@ -59,8 +68,8 @@ public record ClassPath(List<Jar> jars, List<Path> listed) {
     while (!open.isEmpty()) {
       String type = open.pop();
       if (lineage.add(type)) {
-        withPackage(packageOf(type))
-            .forEach(jar -> open.addAll(ClassWords.superTypes(jar.archive(), entryOf(type))));
+        outlineOf(type)
+            .ifPresent(found -> found.parents().forEach(parent -> open.add(parent.name())));
       }
     }
     return lineage;

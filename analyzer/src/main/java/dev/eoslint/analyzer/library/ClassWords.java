@@ -3,7 +3,6 @@ package dev.eoslint.analyzer.library;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -64,17 +63,6 @@ public record ClassWords(
   /** Returns whether Kotlin's compiler has made the class. */
   public boolean isKotlin() {
     return text.contains(" kotlin.Metadata;");
-  }
-
-  /** Returns the direct supertypes of a class; none if it is absent or cannot be read. */
-  static List<String> superTypes(Archive jar, String entry) {
-    try {
-      return jar.read(entry).map(ClassReader::new).stream()
-          .flatMap(ClassWords::superTypesOf)
-          .toList();
-    } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException malformed) {
-      return List.of();
-    }
   }
 
   private static Stream<String> superTypesOf(ClassReader type) {

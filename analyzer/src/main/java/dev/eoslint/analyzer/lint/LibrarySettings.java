@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.lint;
 
+import dev.eoslint.analyzer.model.Internal;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -17,13 +18,15 @@ import java.util.stream.Collectors;
  *     running build tool tells takes precedence
  * @param classes absolute folders with the classes of the project's own Kotlin files, unless their
  *     build tool tells them; empty for the default folders
+ * @param builtIn the root that has the generated sources, if a copy without them is analyzed
  */
 public record LibrarySettings(
     boolean read,
     List<Path> classPath,
     Optional<Path> cache,
     Map<Path, List<Path>> moduleClassPaths,
-    List<Path> classes) {
+    List<Path> classes,
+    @Internal Optional<Path> builtIn) {
   /** Reads the jars that a build tool names, and keeps nothing between runs. */
   public static final LibrarySettings DEFAULT =
       new LibrarySettings(true, List.of(), Optional.empty());
@@ -44,28 +47,46 @@ public record LibrarySettings(
     this(read, classPath, cache, Map.of(), List.of());
   }
 
+  /** Creates the settings for a tree that is analyzed where it is built. */
+  public LibrarySettings(
+      boolean read,
+      List<Path> classPath,
+      Optional<Path> cache,
+      Map<Path, List<Path>> moduleClassPaths,
+      List<Path> classes) {
+    this(read, classPath, cache, moduleClassPaths, classes, Optional.empty());
+  }
+
   /** Returns these settings with the reading of jars on or off. */
   public LibrarySettings withRead(boolean on) {
-    return new LibrarySettings(on, classPath, cache, moduleClassPaths, classes);
+    return new LibrarySettings(on, classPath, cache, moduleClassPaths, classes, builtIn);
   }
 
   /** Returns these settings with another class path. */
   public LibrarySettings withClassPath(List<Path> jars) {
-    return new LibrarySettings(read, jars, cache, moduleClassPaths, classes);
+    return new LibrarySettings(read, jars, cache, moduleClassPaths, classes, builtIn);
   }
 
   /** Returns these settings with other {@link #moduleClassPaths}. */
   public LibrarySettings withModuleClassPaths(Map<Path, List<Path>> jars) {
-    return new LibrarySettings(read, classPath, cache, jars, classes);
+    return new LibrarySettings(read, classPath, cache, jars, classes, builtIn);
   }
 
   /** Returns these settings with a cache in {@code folder}. */
   public LibrarySettings withCache(Path folder) {
-    return new LibrarySettings(read, classPath, Optional.of(folder), moduleClassPaths, classes);
+    return new LibrarySettings(
+        read, classPath, Optional.of(folder), moduleClassPaths, classes, builtIn);
   }
 
   /** Returns these settings with other folders of compiled Kotlin. */
   public LibrarySettings withClasses(List<Path> folders) {
-    return new LibrarySettings(read, classPath, cache, moduleClassPaths, folders);
+    return new LibrarySettings(read, classPath, cache, moduleClassPaths, folders, builtIn);
+  }
+
+  /** Returns these settings for a copy of the tree in {@code root}. */
+  @Internal
+  public LibrarySettings forCopyOf(Path root) {
+    return new LibrarySettings(
+        read, classPath, cache, moduleClassPaths, classes, Optional.of(root));
   }
 }

@@ -323,7 +323,8 @@ final class LintRun {
             ofModules,
             libraries.classPath(),
             settings.clients().stream().map(DeclaredClient::type).collect(Collectors.toSet()),
-            libraries.cache())
+            libraries.cache(),
+            libraries.builtIn().or(() -> Optional.of(request.root())))
         : ClassPaths.NONE;
   }
 

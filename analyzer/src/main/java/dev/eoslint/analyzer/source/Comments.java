@@ -91,7 +91,7 @@ final class Comments {
   /** Returns the end of the comment, literal or other text that starts at an offset. */
   private int past(int at) {
     return switch (kind) {
-      case JAVA, GRADLE, OTHER_JVM_SOURCE, JSON -> inCode(at);
+      case JAVA, GRADLE, OTHER_JVM_SOURCE, JSON, MESSAGE_SCHEMA -> inCode(at);
       case YAML, SHELL, DOTENV, HOCON -> inSettings(at);
       case PROPERTIES -> inProperties(at);
       case XML -> inXml(at);

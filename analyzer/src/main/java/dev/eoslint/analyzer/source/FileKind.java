@@ -39,7 +39,12 @@ public enum FileKind {
   /** Environment variables: {@code .env}, {@code name.env}, {@code .env.name}. */
   DOTENV,
   /** Scripts for Redis: {@code .lua}. */
-  LUA;
+  LUA,
+  /**
+   * The schemas that classes of messages are generated from: {@code .avsc}, {@code .avdl}, {@code
+   * .proto}.
+   */
+  MESSAGE_SCHEMA;
 
   private static final Pattern DOCKERFILE =
       Pattern.compile(
@@ -64,6 +69,7 @@ public enum FileKind {
       case "sh", "bash" -> Optional.of(SHELL);
       case "sql", "cql" -> Optional.of(SQL);
       case "lua" -> Optional.of(LUA);
+      case "avsc", "avdl", "proto" -> Optional.of(MESSAGE_SCHEMA);
       case "gradle" -> Optional.of(GRADLE);
       case "kt", "scala", "groovy" -> Optional.of(OTHER_JVM_SOURCE);
       case "kts" -> gradle(fileName, ".gradle.kts");

@@ -93,6 +93,11 @@ final class ProjectLayout {
         && ("/" + file.path()).contains("/src/main/resources/");
   }
 
+  /** Returns whether a folder of this name holds generated code. */
+  static boolean isGenerated(String folder) {
+    return GENERATED.contains(folder);
+  }
+
   /** Returns whether a folder of this name is never read. */
   static boolean isNeverRead(String folder) {
     return NEVER_READ.contains(folder);

@@ -10,6 +10,8 @@ import java.util.stream.Stream;
  */
 public final class TriggerWords {
 
+  private static final WordMatcher NOTHING = WordMatcher.caseSensitive(List.of());
+
   private final WordMatcher java;
   private final WordMatcher configuration;
 
@@ -40,6 +42,11 @@ public final class TriggerWords {
   }
 
   WordMatcher matcher(FileKind kind) {
-    return kind == FileKind.JAVA ? java : configuration;
+    return switch (kind) {
+      case JAVA -> java;
+      // A schema is read when code uses its class, and holds no settings.
+      case MESSAGE_SCHEMA -> NOTHING;
+      default -> configuration;
+    };
   }
 }

@@ -35,6 +35,7 @@ public final class JavaProject {
   private final SourceTree classPath;
   private final Frontend frontend;
   private final Predicate<String> knownLibraryType;
+  private final OutlinedTypes outlined;
   private final TypeNames names = new TypeNames(this);
 
   private final IdentityHashMap<TypeDeclaration, TypeSymbol> symbols = new IdentityHashMap<>();
@@ -51,7 +52,7 @@ public final class JavaProject {
    *     on-demand imports are resolved with it
    */
   public JavaProject(SourceTree sources, Frontend frontend, Predicate<String> knownLibraryType) {
-    this(sources, Set.of(), frontend, knownLibraryType);
+    this(sources, Set.of(), frontend, knownLibraryType, Outlines.NONE);
   }
 
   /**
@@ -62,7 +63,9 @@ public final class JavaProject {
       SourceTree classPath,
       Set<SourceFile> unlisted,
       Frontend frontend,
-      Predicate<String> knownLibraryType) {
+      Predicate<String> knownLibraryType,
+      Outlines outlines) {
+    this.outlined = new OutlinedTypes(this, outlines);
     this.classPath = classPath;
     this.sources =
         unlisted.isEmpty()
@@ -109,7 +112,16 @@ public final class JavaProject {
 
   /** Returns the type that a canonical name means in a file: of the project, or of a library. */
   JavaType named(String qualifiedName, JavaFile in) {
-    return JavaType.named(qualifiedName, () -> type(qualifiedName, in));
+    return JavaType.named(qualifiedName, () -> type(qualifiedName, in), outlined);
+  }
+
+  boolean isOutline(JavaFile file) {
+    return outlined.has(file);
+  }
+
+  /** Returns a type that is not among the sources. */
+  JavaType outside(String qualifiedName) {
+    return JavaType.named(qualifiedName, Optional::empty, outlined);
   }
 
   /** Returns the project type with this canonical name; of several, the first in path order. */

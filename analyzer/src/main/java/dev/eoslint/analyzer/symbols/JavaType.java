@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.symbols;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** A type that a name means. Its declaration is not looked for until somebody asks for it. */
 public final class JavaType {
@@ -11,6 +12,7 @@ public final class JavaType {
   private final List<JavaType> arguments;
   private final int arrayDepth;
   private final Supplier<Optional<TypeSymbol>> symbol;
+  private final @Nullable OutlinedTypes outlines;
   private Optional<TypeSymbol> found = Optional.empty();
   private boolean sought;
 
@@ -18,7 +20,9 @@ public final class JavaType {
       String name,
       List<JavaType> arguments,
       int arrayDepth,
-      Supplier<Optional<TypeSymbol>> symbol) {
+      Supplier<Optional<TypeSymbol>> symbol,
+      @Nullable OutlinedTypes outlines) {
+    this.outlines = outlines;
     this.name = name;
     this.arguments = List.copyOf(arguments);
     this.arrayDepth = arrayDepth;
@@ -27,27 +31,30 @@ public final class JavaType {
 
   /** Returns a library type without arguments. */
   public static JavaType library(String qualifiedName) {
-    return new JavaType(qualifiedName, List.of(), 0, Optional::empty);
+    return new JavaType(qualifiedName, List.of(), 0, Optional::empty, null);
   }
 
   /** Returns the type that {@code symbol} declares, without arguments. */
   public static JavaType of(TypeSymbol symbol) {
-    return new JavaType(symbol.qualifiedName(), List.of(), 0, () -> Optional.of(symbol));
+    return symbol.isOutline()
+        ? symbol.project().outside(symbol.qualifiedName())
+        : new JavaType(symbol.qualifiedName(), List.of(), 0, () -> Optional.of(symbol), null);
   }
 
   /** Returns the type of this name, whose declaration, if there is one, {@code symbol} finds. */
-  static JavaType named(String qualifiedName, Supplier<Optional<TypeSymbol>> symbol) {
-    return new JavaType(qualifiedName, List.of(), 0, symbol);
+  static JavaType named(
+      String qualifiedName, Supplier<Optional<TypeSymbol>> symbol, OutlinedTypes outlines) {
+    return new JavaType(qualifiedName, List.of(), 0, symbol, outlines);
   }
 
   /** Returns this type with other type arguments. */
   public JavaType withArguments(List<JavaType> others) {
-    return new JavaType(name, others, arrayDepth, symbol);
+    return new JavaType(name, others, arrayDepth, symbol, outlines);
   }
 
   /** Returns this type with so many array dimensions. */
   public JavaType withArrayDepth(int depth) {
-    return depth == arrayDepth ? this : new JavaType(name, arguments, depth, symbol);
+    return depth == arrayDepth ? this : new JavaType(name, arguments, depth, symbol, outlines);
   }
 
   /** Returns the qualified name if it could be resolved, else the name as written. */
@@ -72,6 +79,20 @@ public final class JavaType {
       sought = true;
     }
     return found;
+  }
+
+  /** Returns its {@link #symbol}, or else its outline from a jar or from generated code. */
+  public Optional<TypeSymbol> declaration() {
+    return symbol().or(() -> outline(Outlines.Origin.JAR)).or(this::generated);
+  }
+
+  /** Returns its outline, if the build generates it and it is not among the sources. */
+  public Optional<TypeSymbol> generated() {
+    return symbol().isPresent() ? Optional.empty() : outline(Outlines.Origin.GENERATED);
+  }
+
+  private Optional<TypeSymbol> outline(Outlines.Origin origin) {
+    return outlines == null ? Optional.empty() : outlines.find(origin, name);
   }
 
   /** Returns whether this is the type called {@code qualifiedName}, and not an array of it. */

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * Finds what a type name means (JLS 6.4 and 6.5), as far as sources and imports say.
  *
  * <p>A name behind an on-demand import means a project type of that package, or a library type that
- * the catalogues know; anything else stays as written.
+ * the catalogues or the build know; anything else stays as written.
  */
 record TypeNames(JavaProject project) {
 
@@ -36,7 +36,8 @@ record TypeNames(JavaProject project) {
     Optional<JavaType> type =
         from.outer()
             .flatMap(outer -> resolveName(written.name(), outer))
-            .or(() -> resolveInFile(written.name(), from.file()));
+            .or(() -> resolveInFile(written.name(), from.file()))
+            .or(() -> outlined(written.name(), from.file()));
     return build(
         written,
         written.arguments().stream().map(argument -> resolveHeader(argument, from)).toList(),
@@ -82,7 +83,8 @@ record TypeNames(JavaProject project) {
     }
     return resolveInFile(name, from.file())
         .or(() -> inheritedFromLibrary(name, from))
-        .or(() -> local(name, from));
+        .or(() -> local(name, from))
+        .or(() -> outlined(name, from.file()));
   }
 
   /** A name that several methods of a class give to a local type stays unresolved. */
@@ -131,7 +133,10 @@ record TypeNames(JavaProject project) {
     }
     for (TypeDeclaration type : file.types()) {
       if (type.name().equals(written)) {
-        return Optional.of(JavaType.of(project.topLevel(file, type)));
+        return Optional.of(
+            project.isOutline(file)
+                ? project.outside(qualify(file.packageName(), written))
+                : JavaType.of(project.topLevel(file, type)));
       }
     }
     return imported(written, file)
@@ -139,6 +144,20 @@ record TypeNames(JavaProject project) {
         .or(() -> importedOnDemand(written, file))
         .or(() -> javaLang(written))
         .or(() -> project.inFileOfOtherName(written, file).map(JavaType::of));
+  }
+
+  private Optional<JavaType> outlined(String name, JavaFile file) {
+    if (name.length() < 2 || !Character.isUpperCase(name.charAt(0))) {
+      return Optional.empty();
+    }
+    return Stream.concat(
+            Stream.of(file.packageName()),
+            file.imports().stream()
+                .filter(each -> each.onDemand() && !each.isStatic())
+                .map(JavaFile.Import::name))
+        .map(owner -> project.outside(qualify(owner, name)))
+        .filter(type -> type.declaration().isPresent())
+        .findFirst();
   }
 
   private Optional<JavaType> inPackage(String name, JavaFile file) {
@@ -179,7 +198,7 @@ record TypeNames(JavaProject project) {
     Optional<JavaType> member =
         outer.symbol().isPresent()
             ? outer.symbol().get().memberType(first).map(JavaType::of)
-            : Optional.of(JavaType.library(outer.name() + "." + first));
+            : Optional.of(project.outside(outer.name() + "." + first));
     return dot < 0 ? member : member.flatMap(found -> nested(found, rest.substring(dot + 1)));
   }
 
@@ -190,7 +209,7 @@ record TypeNames(JavaProject project) {
       return declared;
     }
     boolean looksQualified = name.indexOf('.') > 0 && Character.isLowerCase(name.charAt(0));
-    return looksQualified ? Optional.of(JavaType.library(name)) : Optional.empty();
+    return looksQualified ? Optional.of(project.outside(name)) : Optional.empty();
   }
 
   private Optional<JavaType> projectType(String qualifiedName, JavaFile file) {

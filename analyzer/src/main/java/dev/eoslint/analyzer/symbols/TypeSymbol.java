@@ -23,7 +23,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A type that is declared in the analysed tree. Two symbols are equal if they are the same. */
+/**
+ * A type that is declared in the analysed tree, or an outline of another. Two symbols are equal if
+ * they are the same.
+ */
 public final class TypeSymbol {
 
   private final JavaProject project;
@@ -31,6 +34,7 @@ public final class TypeSymbol {
   private final Optional<TypeSymbol> outer;
   private final TypeDeclaration declaration;
   private final String qualifiedName;
+  private final boolean outline;
   private final Map<String, Optional<JavaType>> resolvedNames = new HashMap<>();
   private final Map<String, Optional<FieldSymbol>> fields = new HashMap<>();
   private final Map<Signature, List<MethodSymbol>> methods = new HashMap<>();
@@ -47,11 +51,30 @@ public final class TypeSymbol {
 
   TypeSymbol(
       JavaProject project, JavaFile file, Optional<TypeSymbol> outer, TypeDeclaration declaration) {
+    this(project, file, outer, declaration, outer.isPresent() && outer.get().outline);
+  }
+
+  private TypeSymbol(
+      JavaProject project,
+      JavaFile file,
+      Optional<TypeSymbol> outer,
+      TypeDeclaration declaration,
+      boolean outline) {
+    this.outline = outline;
     this.project = project;
     this.file = file;
     this.outer = outer;
     this.declaration = declaration;
     this.qualifiedName = qualify(file, outer, declaration);
+  }
+
+  static TypeSymbol outline(JavaProject project, JavaFile file, TypeDeclaration declaration) {
+    return new TypeSymbol(project, file, Optional.empty(), declaration, /* outline= */ true);
+  }
+
+  /** Returns whether it is one of the {@link Outlines}, whose code never runs. */
+  public boolean isOutline() {
+    return outline;
   }
 
   private static String qualify(
@@ -198,6 +221,27 @@ public final class TypeSymbol {
       lineage = found;
     }
     return found;
+  }
+
+  /** Returns its {@link #lineage} together with the outlines of its other super types. */
+  public List<TypeSymbol> ancestry() {
+    List<TypeSymbol> found = new ArrayList<>(List.of(this));
+    for (int index = 0; index < found.size(); index++) {
+      for (JavaType parent : found.get(index).superTypes()) {
+        parent.declaration().filter(type -> !found.contains(type)).ifPresent(found::add);
+      }
+    }
+    return List.copyOf(found);
+  }
+
+  /** As {@link #methods}, in all its {@link #ancestry}. */
+  public List<MethodSymbol> methodsInAncestry(String name, int count) {
+    return ancestry().stream()
+        .flatMap(
+            owner ->
+                owner.declaration.methods(name, count).stream()
+                    .map(method -> new MethodSymbol(owner, method)))
+        .toList();
   }
 
   private void collectLineage(Set<TypeSymbol> seen) {

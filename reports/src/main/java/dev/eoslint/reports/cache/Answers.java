@@ -2,6 +2,7 @@ package dev.eoslint.reports.cache;
 
 import dev.eoslint.analyzer.git.GitException;
 import dev.eoslint.analyzer.git.MergeBase;
+import dev.eoslint.analyzer.source.GeneratedFiles;
 import dev.eoslint.analyzer.source.RelevantFiles;
 import dev.eoslint.analyzer.source.path.DirectFileAccess;
 import dev.eoslint.analyzer.source.path.Disk;
@@ -51,6 +52,13 @@ final class Answers {
         case ENTRIES -> Optional.of(names(Disk.list(path)));
         case SUBFOLDERS -> Optional.of(names(Disk.subfolders(path)));
         case RELEVANT_ENTRIES -> Optional.of(names(RelevantFiles.in(path)));
+        case GENERATED_FILES ->
+            Optional.of(
+                Digest.of(
+                    GeneratedFiles.in(path).stream()
+                        .map(path::relativize)
+                        .map(FileNames::toString)
+                        .collect(Collectors.joining("\n"))));
         case MODIFICATION_TIME -> Optional.of(Files.getLastModifiedTime(path).toString());
         case OLDER -> {
           Path other = FileNames.resolve(Path.of(""), arguments.get(0));

@@ -17,9 +17,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Recognizes a well-known client in a Kafka transaction whose type the code does not show, as with
- * an inherited field, the result of an unknown builder, or a vendor's subtype. Its calls are then
- * judged by their arguments.
+ * Recognizes a well-known client whose type the code does not show, as with an inherited field, the
+ * result of an unknown builder, or a vendor's subtype. The class path may tell it; otherwise it is
+ * guessed, and only in a Kafka transaction. Its calls are then judged by their arguments.
  */
 final class UntypedClients {
   private static final String CONNECTION = "java.sql.Connection";
@@ -34,15 +34,12 @@ final class UntypedClients {
   /** Returns the call with the type of its client, or as it is. */
   static Invocation typed(Invocation call, Catalogue catalogue) {
     if (call.receiver().isEmpty()
-        || !KafkaTransactions.surround(call)
+        || !(call.frame().isWatched() || KafkaTransactions.surround(call))
         || call.type().filter(known -> !mayBeSubtype(known, catalogue)).isPresent()) {
       return call;
     }
     Optional<JavaType> type =
-        bySignature(call)
-            .or(() -> byChain(call))
-            .or(() -> call.type().isEmpty() ? byVariable(call) : byTypeName(call, catalogue))
-            .map(JavaType::library);
+        bySuperType(call, catalogue).or(() -> guessed(call, catalogue)).map(JavaType::library);
     if (type.isEmpty()) {
       return call;
     }
@@ -57,7 +54,35 @@ final class UntypedClients {
         call.engine());
   }
 
-  /** The supertypes of a library's type are not seen, so one that no table lists can have any. */
+  /** A row for all other methods says nothing of those that the subtype adds. */
+  private static Optional<String> bySuperType(Invocation call, Catalogue catalogue) {
+    return call.type().flatMap(JavaType::declaration).stream()
+        .flatMap(type -> type.ancestry().stream())
+        .flatMap(type -> type.superTypes().stream())
+        .map(JavaType::name)
+        .filter(parent -> hasRow(parent, call, catalogue))
+        .findFirst();
+  }
+
+  private static boolean hasRow(String type, Invocation call, Catalogue catalogue) {
+    return catalogue
+        .rulesOf(type)
+        .flatMap(rules -> rules.rule(call.method(), call.arguments().size()))
+        .filter(rule -> rule.methods().contains(call.method()))
+        .isPresent();
+  }
+
+  private static Optional<String> guessed(Invocation call, Catalogue catalogue) {
+    return KafkaTransactions.surround(call)
+        ? bySignature(call)
+            .or(() -> byChain(call))
+            .or(() -> call.type().isEmpty() ? byVariable(call) : byTypeName(call, catalogue))
+        : Optional.empty();
+  }
+
+  /**
+   * The supertypes of a library's type need not be seen, so one that no table lists can have any.
+   */
   private static boolean mayBeSubtype(JavaType type, Catalogue catalogue) {
     return type.symbol().isEmpty()
         && !type.name().startsWith("java.")
@@ -72,13 +97,7 @@ final class UntypedClients {
   private static Optional<String> byTypeName(Invocation call, Catalogue catalogue) {
     return PARENTS.stream()
         .filter(parent -> call.typeName().endsWith(parent.substring(parent.lastIndexOf('.') + 1)))
-        .filter(
-            parent ->
-                catalogue
-                    .rulesOf(parent)
-                    .flatMap(rules -> rules.rule(call.method(), call.arguments().size()))
-                    .filter(rule -> rule.methods().contains(call.method()))
-                    .isPresent())
+        .filter(parent -> hasRow(parent, call, catalogue))
         .findFirst();
   }
 

@@ -26,7 +26,7 @@ public record SuppressionReader(SourceTree sources) {
   public List<Suppression> read(Collection<String> alsoIn) {
     // JSON has no comments, and its files can be large.
     return sources.files().stream()
-        .filter(file -> file.kind() != FileKind.JSON)
+        .filter(file -> file.kind() != FileKind.JSON && file.kind() != FileKind.MESSAGE_SCHEMA)
         .filter(file -> file.matters() || alsoIn.contains(file.path()))
         .flatMap(file -> sources.derived(file, IN_FILE).stream())
         .sorted(Comparator.comparing(Suppression::site))

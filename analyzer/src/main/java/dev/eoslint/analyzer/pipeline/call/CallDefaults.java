@@ -67,6 +67,9 @@ public final class CallDefaults {
     }
     return call.type().map(JavaType::name).filter(this::isUnderstood).isPresent()
         || isReport(call)
+        || call.type()
+            .filter(type -> GeneratedData.isAccessedBy(type, call.method(), call.arguments()))
+            .isPresent()
         || call.origin().filter(this::keepsHarmlessState).isPresent()
         || call.type()
             .or(call::origin)

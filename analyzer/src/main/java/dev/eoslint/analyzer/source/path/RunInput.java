@@ -23,6 +23,8 @@ public record RunInput(Kind kind, Path path, List<String> arguments) {
     SUBFOLDERS,
     /** The entries that can be sources or hold some. */
     RELEVANT_ENTRIES,
+    /** The Java files that generators have written for the module in a folder. */
+    GENERATED_FILES,
     MODIFICATION_TIME,
     /** Whether it is older than the first argument by more than the second, in milliseconds. */
     OLDER,

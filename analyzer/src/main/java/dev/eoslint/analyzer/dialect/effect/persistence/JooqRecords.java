@@ -117,7 +117,7 @@ public record JooqRecords(StatementExecutions executions) implements ThirdPartyS
     JooqRow row = JooqRow.created(call.typeName(), table, call);
     int count = call.arguments().size();
     List<String> columns =
-        call.type().filter(any -> count > 1).flatMap(JavaType::symbol).stream()
+        call.type().filter(any -> count > 1).flatMap(JavaType::generated).stream()
             .flatMap(
                 type -> type.declaration().methods(Method.CONSTRUCTOR, count).stream().limit(1))
             .flatMap(constructor -> constructor.parameters().stream())
