@@ -299,11 +299,14 @@ record LibraryCalls(Interpreter interpreter) {
     }
     Set<Integer> sources = new TreeSet<>(AbstractValue.union(call.arguments()));
     receiver.ifPresent(value -> sources.addAll(value.sources()));
-    Optional<JavaType> created = type.filter(made -> call.name().equals(Method.CONSTRUCTOR));
+    Optional<JavaType> result =
+        call.name().equals(Method.CONSTRUCTOR)
+            ? type
+            : new OutlinedValues(interpreter, at).resultOf(type, receiver, call);
     return interpreter
         .flowTracking()
         .unknownResult(
-            invocation(type, receiver, call, at), new AbstractValue.Opaque(created, sources));
+            invocation(type, receiver, call, at), new AbstractValue.Opaque(result, sources));
   }
 
   /** Kafka's own classes copy the settings that they get, and so does each {@code Configurable}. */

@@ -28,7 +28,13 @@ record Names(Interpreter interpreter) {
         fieldAround(name.identifier(), at)
             .or(() -> staticallyImported(name, at))
             .or(() -> inheritedConstant(name, at))
-            .orElseGet(AbstractValue::opaque);
+            .orElseGet(
+                () ->
+                    new OutlinedValues(interpreter, at)
+                        .field(
+                            Optional.of(JavaType.of(at.frame().type())),
+                            name.identifier(),
+                            AbstractValue.opaque()));
     interpreter
         .recorder()
         .read(name.site(), name.identifier(), null, value, at.state(), at.frame());
@@ -103,7 +109,15 @@ record Names(Interpreter interpreter) {
                     select.name().equals("length")
                         ? Sequences.size(scope, select.site(), at.state())
                         : Optional.empty())
-            .orElseGet(() -> interpreter.fields().readOpaque(scope, select.name(), at.state()));
+            .orElseGet(
+                () ->
+                    new OutlinedValues(interpreter, at)
+                        .field(
+                            scope
+                                .typeIfOpaque()
+                                .or(() -> at.state().projectTypeOf(scope).map(JavaType::of)),
+                            select.name(),
+                            interpreter.fields().readOpaque(scope, select.name(), at.state())));
     interpreter.recorder().read(select.site(), select.name(), scope, value, at.state(), at.frame());
     return value;
   }

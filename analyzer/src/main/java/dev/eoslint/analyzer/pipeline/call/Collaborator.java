@@ -40,7 +40,9 @@ record Collaborator(String name, Reach reach, Guesser guesser) {
     if (written.isEmpty() || written.get() instanceof Expression.This) {
       return new Collaborator(
           "", call.receiver().isPresent() && written.isEmpty() ? Reach.DATA : Reach.OWN, guesser);
-    } else if (type.isEmpty() && isLink(valueOf(written.get(), call))) {
+    } else if (type.isEmpty()
+        ? isLink(valueOf(written.get(), call))
+        : isTypedByOutline(written.get(), call)) {
       return chained(valueOf(written.get(), call), call, guesser);
     }
     Optional<String> variable = written.get().variableName();
@@ -74,6 +76,13 @@ record Collaborator(String name, Reach reach, Guesser guesser) {
                         && Guess.PAYLOAD_GETTER.matches(getter.name())
                         && getter.arguments().isEmpty()
                         && getter.scope().filter(it -> Syntax.names(it, variable)).isPresent()));
+  }
+
+  /** A class path gives each link of a chain a type, and must not change what the chain is. */
+  private static boolean isTypedByOutline(Expression receiver, UnfollowedCall call) {
+    return isLink(receiver)
+        && !(receiver instanceof Expression.Call getter && getter.scope().isEmpty())
+        && call.type().flatMap(JavaType::declaration).filter(TypeSymbol::isOutline).isPresent();
   }
 
   private static boolean isInterface(UnfollowedCall call) {
