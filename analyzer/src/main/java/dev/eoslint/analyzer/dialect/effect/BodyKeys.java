@@ -1,10 +1,9 @@
 package dev.eoslint.analyzer.dialect.effect;
 
-import dev.eoslint.analyzer.dialect.effect.call.Declarations;
 import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
 import dev.eoslint.analyzer.dialect.effect.call.OperationName;
+import dev.eoslint.analyzer.dialect.effect.call.RequestKeys;
 import dev.eoslint.analyzer.dialect.effect.idempotency.BodyKey;
-import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
 import dev.eoslint.analyzer.dialect.effect.idempotency.KafkaTransactions;
 import dev.eoslint.analyzer.dialect.effect.origin.Label;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
@@ -14,10 +13,10 @@ import dev.eoslint.analyzer.engine.spi.FlowTracker;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Follows an idempotency key through a body whose class is generated or of a library, as in {@code
@@ -36,7 +35,7 @@ record BodyKeys(EffectReporter reporter) implements CallObserver, FlowTracker {
    */
   static Optional<AbstractValue> serialized(
       AbstractValue object, AbstractValue text, Invocation call) {
-    return BodyKey.in(object, name -> isKey(name, call), call.state())
+    return BodyKey.in(object, name -> RequestKeys.isField(name, call), call.state())
         .map(
             key ->
                 text.withSources(
@@ -45,7 +44,10 @@ record BodyKeys(EffectReporter reporter) implements CallObserver, FlowTracker {
 
   @Override
   public AbstractValue unknownResult(Invocation call, AbstractValue result) {
-    if (call.arguments().isEmpty()) {
+    if (call.method().equals(Method.CONSTRUCTOR) && call.frame().isWatched()) {
+      // Only its place tells a new body from another of its class.
+      return result.returnedBy(call.site());
+    } else if (call.arguments().isEmpty()) {
       // One field of a body does not hold the key of another.
       return call.method().startsWith("get") && !call.method().equals("getBytes")
           ? Label.BODY_KEY.off(result, call.state())
@@ -59,22 +61,34 @@ record BodyKeys(EffectReporter reporter) implements CallObserver, FlowTracker {
                         || !result.sources().isEmpty()
                         || KafkaTransactions.surround(call))
             .flatMap(any -> fieldSetBy(call))
-            .filter(name -> isKey(name, call));
+            .filter(name -> RequestKeys.isField(name, call));
     if (field.isEmpty()) {
       return result;
     }
     State state = call.state();
-    Set<Integer> label =
-        Label.BODY_KEY.at(call.site(), field.get(), call.lastArgument().orElseThrow(), state);
+    BodyKey key = new BodyKey(field.get(), call.lastArgument().orElseThrow());
     // The heap does not hold such an object, so a setter can only change its variable.
     Syntax.receiverAt(call.site(), call.frame())
+        .map(BodyKeys::startOf)
         .flatMap(Expression::simpleName)
         .ifPresent(
             name ->
                 state
                     .variable(name)
-                    .ifPresent(body -> state.assign(name, body.withSources(label))));
-    return result.withSources(label);
+                    .ifPresent(
+                        body -> {
+                          if (isParameter(name, call)) {
+                            key.setIn(body, state);
+                          }
+                          state.assign(name, key.on(body, call.site(), state));
+                        }));
+    return key.on(result, call.site(), state);
+  }
+
+  private static boolean isParameter(String name, Invocation call) {
+    return Syntax.methodAround(call.site(), call.frame()).stream()
+        .flatMap(method -> method.declaration().parameters().stream())
+        .anyMatch(parameter -> parameter.name().equals(name));
   }
 
   /** The answer to a request does not carry its key into the next one. */
@@ -97,7 +111,10 @@ record BodyKeys(EffectReporter reporter) implements CallObserver, FlowTracker {
         .filter(field -> !OperationName.of(field).asks());
   }
 
-  private static boolean isKey(String name, Invocation call) {
-    return IdempotencyNames.isKeyField(name) || Declarations.at(call).isKeyAnywhere(name);
+  /** Fluent setters return their object, as in {@code body.account(a).idempotencyKey(id)}. */
+  private static Expression startOf(Expression chain) {
+    return chain instanceof Expression.Call link && !link.arguments().isEmpty()
+        ? link.scope().map(BodyKeys::startOf).orElse(chain)
+        : chain;
   }
 }

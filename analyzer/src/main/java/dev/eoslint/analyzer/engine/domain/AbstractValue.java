@@ -78,8 +78,7 @@ public sealed interface AbstractValue {
    * @param type its declared type, if that is known
    * @param sources ids of the objects whose data flows in
    * @param reply the yes-or-no query whose result it is, if it says no more than that
-   * @param lostAt the first call that has returned it. It only serves explanations, so values that
-   *     differ in it are equal
+   * @param lostAt the first call that has returned it. Values that differ in it are equal
    */
   record Opaque(
       Optional<JavaType> type, Set<Integer> sources, Optional<Reply> reply, Optional<Site> lostAt)

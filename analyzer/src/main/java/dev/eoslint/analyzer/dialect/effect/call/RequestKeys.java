@@ -75,6 +75,11 @@ public record RequestKeys(Draft draft) {
         body, name -> IdempotencyNames.isKeyField(name) || declarations.isKey(name), call.state());
   }
 
+  /** Returns whether a field of this name is a key to any receiver. */
+  public static boolean isField(String name, Invocation call) {
+    return IdempotencyNames.isKeyField(name) || Declarations.at(call).isKeyAnywhere(name);
+  }
+
   private Stream<String> named(String kind) {
     return draft.attributes().keySet().stream()
         .filter(name -> name.startsWith(kind))

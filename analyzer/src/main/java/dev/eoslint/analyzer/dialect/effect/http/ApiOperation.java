@@ -13,11 +13,16 @@ import java.util.Optional;
  * @param verb the HTTP method
  * @param path the path, with its variables in braces
  * @param keyHeader the header by which the server recognizes a repetition, if it has one
+ * @param keyField the field of the body that does the same
  */
-record ApiOperation(String verb, String path, Optional<KeyHeader> keyHeader) {
+record ApiOperation(
+    String verb, String path, Optional<KeyHeader> keyHeader, Optional<KeyField> keyField) {
 
   /** A header, and the position of the argument that fills it; negative if that is not known. */
   record KeyHeader(String name, int argument) {}
+
+  /** A field, and the position of the body among the arguments. */
+  record KeyField(String name, int argument) {}
 
   /** Returns the request that {@code call} makes. */
   Draft request(Invocation call) {
@@ -39,8 +44,19 @@ record ApiOperation(String verb, String path, Optional<KeyHeader> keyHeader) {
         draft.body(argument);
       }
     }
+    keyField
+        .filter(any -> draft.body().isEmpty())
+        .ifPresent(
+            key ->
+                new RequestKeys(draft)
+                    .key(
+                        "the field '%s'".formatted(key.name()),
+                        BuiltBodies.isBuiltInView(key.argument(), call)
+                            ? new AbstractValue.Null()
+                            : AbstractValue.opaque(),
+                        call.site()));
     // The application can also give the key to the ApiClient, as a default header.
-    if (!draft.hasKey()) {
+    if (!draft.hasKey() && draft.body().isEmpty()) {
       draft.mark(Draft.Mark.UNKNOWN_HEADERS);
     }
     return draft;

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.dialect.effect.http;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
 import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
 import dev.eoslint.analyzer.dialect.effect.call.OperationName;
+import dev.eoslint.analyzer.dialect.effect.call.RequestKeys;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
@@ -63,21 +64,30 @@ public final class GeneratedClients implements ThirdPartySemantics {
       clients.reportOperation(
           EffectReporter.callOf(invocation), OperationName.of(invocation.method()), invocation);
       return Optional.of(invocation.derivedResult());
-    } else if (type.symbol().isPresent()) {
-      return type
-          .symbol()
-          .get()
-          .methods(invocation.method(), invocation.arguments().size())
-          .stream()
-          .flatMap(
-              method ->
-                  generated
-                      .of(method)
-                      .map(
-                          operation ->
-                              clients.send(request(operation, invocation), method, invocation))
-                      .stream())
-          .findFirst();
+    }
+    Optional<AbstractValue> sent =
+        type
+            .symbol()
+            .or(
+                () ->
+                    Guess.GENERATED_API_TYPE.matches(type.simpleName())
+                        ? type.generated()
+                        : Optional.empty())
+            .stream()
+            .flatMap(
+                client ->
+                    client.methods(invocation.method(), invocation.arguments().size()).stream())
+            .flatMap(
+                method ->
+                    generated
+                        .of(method)
+                        .map(
+                            operation ->
+                                clients.send(request(operation, invocation), method, invocation))
+                        .stream())
+            .findFirst();
+    if (sent.isPresent() || type.symbol().isPresent()) {
+      return sent;
     }
     Optional<ApiOperation> specified =
         Guess.GENERATED_API_TYPE.matches(type.simpleName())
@@ -107,7 +117,10 @@ public final class GeneratedClients implements ThirdPartySemantics {
               name ->
                   !call.arguments().isEmpty() && !Guess.CLIENT_SETUP_METHOD.matches(call.method()))
           .filter(name -> !clients.catalogue().knows(type.name()))
-          .filter(name -> !IdempotencyNames.isKeyNamedIn(call.frame().entered()));
+          .filter(
+              name ->
+                  RequestKeys.keyedAmong(call.arguments(), call).findAny().isPresent()
+                      || !IdempotencyNames.isKeyNamedIn(call.frame().entered()));
     } else if (!Guess.SOAP_PORT_TYPE.matches(type.simpleName()) || !usesSoap.get()) {
       return Optional.empty();
     }

@@ -8,8 +8,10 @@ import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
+import dev.eoslint.analyzer.symbols.BeanProperties;
 import dev.eoslint.analyzer.symbols.ConstantTexts;
 import dev.eoslint.analyzer.symbols.JavaProject;
+import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.ArrayList;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Reads the operations of the classes that OpenAPI Generator and Swagger Codegen write. Whatever
@@ -43,13 +46,15 @@ final class GeneratedOperations {
 
   private static boolean isGenerated(TypeSymbol type) {
     JavaProject project = type.project();
-    return project
-        .sources()
-        .file(type.file().path())
-        .map(project::contentOf)
-        .filter(
-            text -> text.contains("ApiClient") && LibraryName.OPENAPI_GENERATOR_MARK.matches(text))
-        .isPresent();
+    return type.isOutline()
+        || project
+            .sources()
+            .file(type.file().path())
+            .map(project::contentOf)
+            .filter(
+                text ->
+                    text.contains("ApiClient") && LibraryName.OPENAPI_GENERATOR_MARK.matches(text))
+            .isPresent();
   }
 
   private static Optional<ApiOperation> read(MethodSymbol method) {
@@ -82,7 +87,22 @@ final class GeneratedOperations {
         new ApiOperation(
             verbs.get(0),
             path,
-            code.stream().flatMap(each -> keyHeader(each, method).stream()).findFirst()));
+            code.stream().flatMap(each -> keyHeader(each, method).stream()).findFirst(),
+            keyField(method)));
+  }
+
+  /** The fields of a class among the sources are followed as those of any other object are. */
+  private static Optional<ApiOperation.KeyField> keyField(MethodSymbol method) {
+    List<JavaType> types = method.parameterTypes().toList();
+    return IntStream.range(0, types.size())
+        .boxed()
+        .filter(index -> types.get(index).symbol().isEmpty())
+        .flatMap(
+            index ->
+                BeanProperties.of(types.get(index))
+                    .filter(IdempotencyNames::isKeyField)
+                    .map(name -> new ApiOperation.KeyField(name, index)))
+        .findFirst();
   }
 
   /** Collects {@code method} and the methods of its class that it leads to. */

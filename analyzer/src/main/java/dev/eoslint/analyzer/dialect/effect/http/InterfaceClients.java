@@ -41,18 +41,39 @@ public record InterfaceClients(
   @Override
   public Optional<AbstractValue> call(Invocation invocation) {
     Optional<TypeSymbol> client =
-        invocation.type().flatMap(JavaType::symbol).filter(TypeSymbol::isInterface);
+        invocation
+            .type()
+            .flatMap(
+                type ->
+                    type.symbol()
+                        .or(
+                            () ->
+                                invocation.frame().isWatched()
+                                    ? type.generated()
+                                    : Optional.empty()))
+            .filter(TypeSymbol::isInterface);
     if (client.isEmpty() || invocation.receiver().isEmpty()) {
       return Optional.empty();
     }
-    List<MethodSymbol> methods =
-        client.get().methods(invocation.method(), invocation.arguments().size());
+    List<MethodSymbol> methods = methodsOf(client.get(), invocation);
     if (methods.size() != 1) {
       return Optional.empty();
     }
     return request(client.get(), methods.get(0))
         .map(request -> call(client.get(), methods.get(0), request, invocation))
         .or(() -> operation(client.get(), methods.get(0), invocation));
+  }
+
+  /** A client often has its methods from an interface that the build generates. */
+  private static List<MethodSymbol> methodsOf(TypeSymbol client, Invocation call) {
+    List<MethodSymbol> own = client.methods(call.method(), call.arguments().size());
+    return own.isEmpty()
+        ? client
+            .allSuperTypes()
+            .flatMap(parent -> parent.generated().stream())
+            .flatMap(parent -> parent.methods(call.method(), call.arguments().size()).stream())
+            .toList()
+        : own;
   }
 
   /** An operation of a SOAP service; one that the project implements is not called from afar. */

@@ -51,7 +51,11 @@ final class Specifications {
     Set<ApiOperation> found =
         byName.get().getOrDefault(plain(VARIANT.matcher(method).replaceFirst("")), Set.of());
     boolean agree =
-        found.stream().map(each -> List.of(each.verb(), each.keyHeader())).distinct().count() == 1;
+        found.stream()
+                .map(each -> List.of(each.verb(), each.keyHeader(), each.keyField()))
+                .distinct()
+                .count()
+            == 1;
     return found.stream().filter(each -> agree).findFirst();
   }
 
@@ -77,9 +81,7 @@ final class Specifications {
         // Without an id, generators name an operation after its path and verb.
         String name = values.getOrDefault(prefix + ".operationId", path + operation.group(2));
         all.computeIfAbsent(plain(name), first -> new LinkedHashSet<>())
-            .add(
-                new ApiOperation(
-                    operation.group(2).toUpperCase(Locale.ROOT), path, keyHeader(prefix, values)));
+            .add(described(operation.group(2).toUpperCase(Locale.ROOT), path, prefix, values));
       }
     }
   }
@@ -87,8 +89,8 @@ final class Specifications {
   /**
    * Generated methods take the required parameters first, and the body as the last of its group.
    */
-  private static Optional<ApiOperation.KeyHeader> keyHeader(
-      String operation, NavigableMap<String, String> values) {
+  private static ApiOperation described(
+      String verb, String path, String operation, NavigableMap<String, String> values) {
     List<String> parameters = new ArrayList<>();
     for (String owner : List.of(operation.substring(0, operation.lastIndexOf('.')), operation)) {
       for (int index = 0; !below(owner + ".parameters[" + index + "]", values).isEmpty(); index++) {
@@ -106,13 +108,18 @@ final class Specifications {
               parameters.get(index) + ".name",
               values.getOrDefault(parameters.get(index) + ".$ref", ""));
       if (IdempotencyNames.isKeyHeader(name)) {
-        return Optional.of(new ApiOperation.KeyHeader(name, index));
+        return new ApiOperation(
+            verb, path, Optional.of(new ApiOperation.KeyHeader(name, index)), Optional.empty());
       }
     }
-    return keyField(body, values).map(name -> new ApiOperation.KeyHeader(name, -1));
+    return new ApiOperation(
+        verb,
+        path,
+        Optional.empty(),
+        keyField(body, values)
+            .map(name -> new ApiOperation.KeyField(name, parameters.indexOf(body))));
   }
 
-  /** The class of the body is generated too, so what its key field holds is not seen. */
   private static Optional<String> keyField(String body, NavigableMap<String, String> values) {
     Stream<String> schemas =
         below(body, values).keySet().stream()
