@@ -1,8 +1,11 @@
 package dev.eoslint.analyzer.symbols;
 
+import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.JavaFile;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.SourceFile;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -12,6 +15,9 @@ import java.util.Set;
 public interface Frontend {
   /** Returns the tree of a file; always the same instance. */
   JavaFile parse(SourceFile file);
+
+  /** Returns the expression in a string that starts at {@code site}, unless it is malformed. */
+  Optional<Expression> expression(String code, Site site);
 
   /** Returns what a file declares, at a fraction of the cost of parsing it. */
   Declarations declarations(SourceFile file);

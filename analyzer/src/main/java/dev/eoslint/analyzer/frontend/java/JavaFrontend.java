@@ -7,7 +7,10 @@ import dev.eoslint.analyzer.frontend.java.scan.Preamble;
 import dev.eoslint.analyzer.frontend.java.scan.Tokens;
 import dev.eoslint.analyzer.frontend.java.simplify.Simplifier;
 import dev.eoslint.analyzer.frontend.java.sketch.MissingImports;
+import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.JavaFile;
+import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.Derivation;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.SourceFile;
@@ -17,6 +20,7 @@ import dev.eoslint.analyzer.symbols.Frontend;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -63,6 +67,21 @@ public final class JavaFrontend implements Frontend {
     ParsedJava tree = sources.derived(file, new Tree(assumedImports(file)));
     parsed.putIfAbsent(file.path(), tree);
     return tree.file();
+  }
+
+  @Override
+  public Optional<Expression> expression(String code, Site site) {
+    String text =
+        "class Holder { Object value ="
+            + "\n".repeat(site.startLine() - 1)
+            + " ".repeat(site.startColumn())
+            + code
+            + "; }";
+    return new JavaFileParser()
+        .parse(new SourceText(site.file(), text)).file().types().stream()
+            .flatMap(holder -> holder.fields().stream())
+            .findFirst()
+            .flatMap(Variable::initialiser);
   }
 
   @Override

@@ -1,34 +1,34 @@
 package dev.eoslint.analyzer.dialect.effect.persistence;
 
 import dev.eoslint.analyzer.dialect.effect.call.CallObjects;
+import dev.eoslint.analyzer.dialect.effect.call.RequestKeys;
+import dev.eoslint.analyzer.dialect.effect.guard.Checks;
+import dev.eoslint.analyzer.dialect.effect.idempotency.BodyKey;
+import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.query.FieldChanges;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.ThirdPartySemantics;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
-import dev.eoslint.analyzer.engine.state.Sources;
-import dev.eoslint.analyzer.ir.Annotation;
-import dev.eoslint.analyzer.ir.AnnotationMembers;
-import dev.eoslint.analyzer.ir.Variable;
-import dev.eoslint.analyzer.knowledge.names.LibraryName;
-import dev.eoslint.analyzer.model.Site;
-import dev.eoslint.analyzer.model.Value;
-import dev.eoslint.analyzer.symbols.ConstantTexts;
+import dev.eoslint.analyzer.engine.state.Sequences;
+import dev.eoslint.analyzer.symbols.BeanProperties;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * MapStruct methods that create an entity. The generated code leaves a property unset if it is
- * ignored or no source has a property of its name.
+ * The methods that MapStruct implements. Their annotations and the properties of both classes tell
+ * what the generated code does, so the result is the same before and after compilation.
  */
 public record MapStructMappers(EntityMappings mappings) implements ThirdPartySemantics {
-
   private static final String MAPPER = "org.mapstruct.Mapper";
 
   @Override
@@ -37,125 +37,247 @@ public record MapStructMappers(EntityMappings mappings) implements ThirdPartySem
   }
 
   @Override
-  public Optional<AbstractValue> call(Invocation invocation) {
-    return invocation
-        .type()
+  public Optional<AbstractValue> call(Invocation call) {
+    return call.type()
         .flatMap(JavaType::symbol)
-        .filter(MapStructMappers::isPlainMapper)
-        .flatMap(
-            mapper ->
-                only(
-                    mapper.methods(invocation.method(), invocation.arguments().size()), invocation))
-        .flatMap(method -> entity(method, invocation).or(() -> entities(method, invocation)));
+        .filter(MapStructMappers::isMapper)
+        .flatMap(mapper -> chosen(mapper, call))
+        .filter(MapStructMappers::isFollowed)
+        .map(
+            method ->
+                elements(method, call)
+                    .orElseGet(() -> mapped(new MappedValues(method, call.arguments(), call))));
   }
 
-  private static boolean isPlainMapper(TypeSymbol type) {
+  private static boolean isMapper(TypeSymbol type) {
     return type.declaration()
-            .annotation("Mapper")
-            .flatMap(annotation -> type.resolveName(annotation.name()))
-            .filter(annotation -> annotation.is(MAPPER))
-            .isPresent()
-        && type.declaration().methods().stream()
-            .flatMap(method -> method.annotations().stream())
-            .noneMatch(
-                annotation -> LibraryName.MAPSTRUCT_CUSTOMIZATION.matches(annotation.simpleName()));
+        .annotation("Mapper")
+        .flatMap(annotation -> type.resolveName(annotation.name()))
+        .filter(annotation -> annotation.is(MAPPER))
+        .isPresent();
   }
 
-  private static Optional<MethodSymbol> only(List<MethodSymbol> overloads, Invocation invocation) {
-    Optional<String> given = invocation.argument(0).flatMap(new CallObjects(invocation)::typeOf);
+  private static Optional<MappingMethod> chosen(TypeSymbol mapper, Invocation call) {
+    CallObjects objects = new CallObjects(call);
+    Optional<String> given =
+        call.argument(0)
+            .flatMap(
+                first ->
+                    objects
+                        .elementsOf(first)
+                        .map(list -> "java.util.List")
+                        .or(() -> objects.typeOf(first)));
+    List<MethodSymbol> overloads = mapper.methods(call.method(), call.arguments().size());
     return overloads.stream()
+        .map(method -> new MappingMethod(mapper, method))
         .filter(
             method ->
-                overloads.size() == 1
-                    || method.parameterTypes().findFirst().map(JavaType::name).equals(given))
+                !method.sources().isEmpty()
+                    && (overloads.size() == 1
+                        || given.equals(Optional.of(method.typeOf(0).name()))))
         .findFirst();
   }
 
-  /** A method for collections delegates to the method for their elements. */
-  private Optional<AbstractValue> entities(MethodSymbol method, Invocation invocation) {
-    Optional<JavaType> element = method.returnType().elementType();
-    Optional<JavaType> source = method.parameterTypes().findFirst().flatMap(JavaType::elementType);
+  /** A factory may load the target, and a callback that takes its builder may give it an id. */
+  private static boolean isFollowed(MappingMethod method) {
+    JavaType target = method.target().elementType().orElse(method.target());
     return method
-        .owner()
-        .declaredMethods()
+        .siblings()
+        .noneMatch(
+            other ->
+                other.is("ObjectFactory")
+                    ? other.target().isVariable() || other.target().equals(target)
+                    : isCallback(other) && other.target().name().startsWith(target.name() + "."));
+  }
+
+  private static boolean isCallback(MappingMethod method) {
+    return method.is("BeforeMapping") || method.is("AfterMapping");
+  }
+
+  /** A method for collections delegates to the one for their elements. */
+  private Optional<AbstractValue> elements(MappingMethod method, Invocation call) {
+    Optional<JavaType> element = method.target().elementType();
+    Optional<JavaType> source = method.firstSource().flatMap(JavaType::elementType);
+    return method
+        .siblings()
         .filter(
             each ->
-                element.equals(Optional.of(each.returnType()))
-                    && source.equals(each.parameterTypes().findFirst()))
+                element.isPresent()
+                    && each.filled().isEmpty()
+                    && element.get().equals(each.target())
+                    && source.equals(each.firstSource()))
         .findFirst()
-        .flatMap(each -> entity(each, invocation))
-        .map(entity -> invocation.state().reference(new Sequence(List.of(entity), false, element)));
+        .map(
+            each ->
+                new MappedValues(
+                    each, List.of(Sequences.element(call.argumentOrOpaque(0), call.state())), call))
+        .map(
+            values ->
+                values.method().method().declaration().body().isPresent()
+                    ? values.invoke(values.method().method(), values.arguments())
+                    : mapped(values))
+        .map(one -> call.state().reference(new Sequence(List.of(one), false, element)));
   }
 
-  private Optional<AbstractValue> entity(MethodSymbol method, Invocation invocation) {
-    Optional<Site> site = Optional.of(invocation.site());
-    boolean updatesArgument = method.parameterTypes().anyMatch(method.returnType()::equals);
-    return method
-        .returnType()
-        .symbol()
-        .filter(target -> !updatesArgument && mappings.isEntity(target))
-        .map(target -> new Instance(target, fields(target, method, invocation), site))
-        .map(invocation.state()::reference);
+  private AbstractValue mapped(MappedValues values) {
+    Invocation call = values.call();
+    AbstractValue target =
+        values.method().filled().map(call::argumentOrOpaque).orElseGet(() -> created(values));
+    runCallbacks("BeforeMapping", target, values);
+    for (int id : target.references()) {
+      call.state()
+          .object(id, Instance.class)
+          .ifPresent(object -> call.state().update(id, filled(object, values)));
+    }
+    if (values.method().filled().isPresent() && target instanceof AbstractValue.Opaque) {
+      values.assignExpressions();
+      keyOf(values)
+          .filter(key -> values.sets(key.name()))
+          .ifPresent(key -> key.setIn(target, call.state()));
+    }
+    runCallbacks("AfterMapping", target, values);
+    return values.method().target().symbol().isPresent()
+        ? target
+        : BodyKey.in(target, name -> RequestKeys.isField(name, call), call.state())
+            .map(key -> key.on(target, call.site(), call.state()))
+            .orElse(target);
   }
 
-  private static Map<String, AbstractValue> fields(
-      TypeSymbol target, MethodSymbol method, Invocation invocation) {
-    AbstractValue copied =
-        AbstractValue.derivedFrom(Sources.ofAll(invocation.arguments(), invocation.state()));
+  /** The copy of a loaded row stays an unknown value, so that its fields still count as stored. */
+  private AbstractValue created(MappedValues values) {
+    Invocation call = values.call();
+    JavaType type = values.method().target();
+    return type.symbol()
+        .filter(
+            own ->
+                type.arrayDepth() == 0
+                    && (own.isConcreteClass() || !own.declaration().recordComponents().isEmpty()))
+        .filter(
+            own ->
+                mappings.isEntity(own)
+                    || Checks.among(values.copied().sources(), call.state()).isEmpty())
+        .<AbstractValue>map(
+            own ->
+                call.state()
+                    .reference(
+                        new Instance(own, initialValues(own, values), Optional.of(call.site()))))
+        .orElseGet(() -> call.engine().materialise(withKey(values), type, call.state()));
+  }
+
+  private static Map<String, AbstractValue> initialValues(TypeSymbol type, MappedValues values) {
     Map<String, AbstractValue> fields = new LinkedHashMap<>();
-    for (TypeSymbol owner : target.lineage()) {
-      for (Variable field : owner.declaration().fields()) {
-        Optional<Annotation> mapping = mappingOf(field.name(), method);
-        if (mapping
-            .map(each -> AnnotationMembers.isTrue(each, "ignore"))
-            .orElseGet(() -> !mayHaveSource(field.name(), method))) {
-          field
-              .initialiser()
-              .ifPresent(value -> fields.put(field.name(), invocation.evaluate(value, owner)));
-        } else {
-          fields.put(
-              field.name(), mapping.flatMap(it -> random(it, method.owner())).orElse(copied));
-        }
+    for (FieldSymbol field : FieldChanges.instanceFields(type)) {
+      String name = field.declaration().name();
+      if (!values.sets(name)) {
+        field
+            .declaration()
+            .initialiser()
+            .map(value -> values.call().evaluate(value, field.owner()))
+            .or(
+                () ->
+                    Optional.of(new AbstractValue.Null())
+                        .filter(any -> RequestKeys.isField(name, values.call())))
+            .ifPresent(value -> fields.put(name, value));
       }
     }
     return fields;
   }
 
-  private static Optional<Annotation> mappingOf(String property, MethodSymbol method) {
-    return method.declaration().annotations().stream()
-        .flatMap(
-            annotation ->
-                Stream.concat(
-                    Stream.of(annotation), AnnotationMembers.nested(annotation, "value").stream()))
-        .filter(mapping -> ConstantTexts.in(mapping, method.owner(), "target").contains(property))
-        .findFirst();
+  /** Only keys need exact values. Any other may pass a conversion that is not followed. */
+  private Instance filled(Instance object, MappedValues values) {
+    EntityMapping mapping = mappings.of(object.type());
+    Map<String, AbstractValue> fields = new LinkedHashMap<>(object.fields());
+    AbstractValue copied = values.copied();
+    for (FieldSymbol field : FieldChanges.instanceFields(object.type())) {
+      String name = field.declaration().name();
+      boolean key =
+          mapping.identifierField().orElse("id").equals(name)
+              || mapping.uniqueKeys().stream().anyMatch(columns -> columns.contains(name))
+              || RequestKeys.isField(name, values.call());
+      if (values.sets(name)) {
+        fields.put(name, key ? values.of(name) : copied);
+      }
+    }
+    return new Instance(object.type(), fields, object.creation());
   }
 
-  private static Optional<AbstractValue> random(Annotation mapping, TypeSymbol scope) {
-    return ConstantTexts.in(mapping, scope, "expression").stream()
-        .filter(code -> code.contains("randomUUID()") && !code.contains("?"))
+  /** Of a class that is not known at all, the mappings and the sources suggest the properties. */
+  private static Optional<BodyKey> keyOf(MappedValues values) {
+    MappingMethod method = values.method();
+    Invocation call = values.call();
+    Stream<String> properties =
+        method.target().declaration().isPresent()
+            ? BeanProperties.of(method.target())
+            : method.sources().stream()
+                .flatMap(
+                    index ->
+                        Stream.concat(
+                            Stream.of(method.nameOf(index)),
+                            BeanProperties.of(method.typeOf(index))))
+                .filter(IdempotencyNames::isExplicitKeyHeader);
+    return Stream.concat(method.namedTargets(), properties)
+        .filter(name -> RequestKeys.isField(name, call))
         .findFirst()
         .map(
-            code ->
-                AbstractValue.of(new Value.Random("UUID.randomUUID()", List.of(mapping.site()))));
+            name ->
+                new BodyKey(name, values.sets(name) ? values.of(name) : new AbstractValue.Null()));
   }
 
-  private static boolean mayHaveSource(String property, MethodSymbol method) {
-
-    return mappingOf(".", method).isPresent()
-        || method.declaration().parameters().stream().anyMatch(each -> each.name().equals(property))
-        || method.parameterTypes().anyMatch(source -> mayHave(property, source));
-  }
-
-  private static boolean mayHave(String property, JavaType source) {
-    String getter = "get" + Character.toUpperCase(property.charAt(0)) + property.substring(1);
-    return source
-        .symbol()
-        .map(type -> type.field(property).isPresent() || !type.methods(getter, 0).isEmpty())
+  private static AbstractValue withKey(MappedValues values) {
+    MappingMethod method = values.method();
+    Invocation call = values.call();
+    boolean unset =
+        method.target().declaration().isEmpty()
+            && !method.target().name().startsWith("java.")
+            && method.sources().stream()
+                .map(method::typeOf)
+                .allMatch(
+                    source ->
+                        source.declaration().isPresent()
+                            && BeanProperties.of(source)
+                                .noneMatch(name -> RequestKeys.isField(name, call)));
+    return keyOf(values)
+        .map(key -> key.on(values.copied(), call.site(), call.state()))
         .orElseGet(
             () ->
-                !(source.name().startsWith("java.")
-                        || Character.isLowerCase(source.simpleName().charAt(0)))
-                    || source.name().endsWith("Map"));
+                unset
+                    ? BodyKey.unsetOn(values.copied(), call.site(), call.state())
+                    : values.copied());
+  }
+
+  /** MapStruct calls each callback for whose parameters the mapping has objects. */
+  private static void runCallbacks(String annotation, AbstractValue target, MappedValues values) {
+    MappingMethod method = values.method();
+    for (MappingMethod callback :
+        method
+            .siblings()
+            .filter(each -> each.is(annotation) && each.method().declaration().body().isPresent())
+            .toList()) {
+      List<Optional<AbstractValue>> given =
+          IntStream.range(0, callback.method().declaration().parameters().size())
+              .mapToObj(
+                  index ->
+                      callback.filled().equals(Optional.of(index))
+                          ? Optional.of(target)
+                              .filter(any -> fits(method.target(), callback.target()))
+                          : IntStream.range(
+                                  0,
+                                  Math.min(
+                                      values.arguments().size(),
+                                      method.method().declaration().parameters().size()))
+                              .filter(own -> fits(method.typeOf(own), callback.typeOf(index)))
+                              .mapToObj(values.arguments()::get)
+                              .findFirst())
+              .toList();
+      if (given.stream().allMatch(Optional::isPresent)) {
+        values.invoke(callback.method(), given.stream().flatMap(Optional::stream).toList());
+      }
+    }
+  }
+
+  private static boolean fits(JavaType given, JavaType wanted) {
+    return given.name().equals(wanted.name())
+        || wanted.is("java.lang.Object")
+        || given.symbol().filter(own -> own.superTypeNames().contains(wanted.name())).isPresent();
   }
 }

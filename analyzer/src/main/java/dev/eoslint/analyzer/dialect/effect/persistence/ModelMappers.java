@@ -35,6 +35,12 @@ public record ModelMappers(EntityMappings mappings) implements ThirdPartySemanti
                 hasNullIdentifier(source, target, call.state())
                     || call.state()
                         .projectTypeOf(source)
+                        .or(
+                            () ->
+                                source
+                                    .typeIfOpaque()
+                                    .flatMap(JavaType::declaration)
+                                    .filter(type -> !type.isInterface()))
                         .filter(type -> lacksIdentifier(type, target))
                         .isPresent())
         .map(
@@ -65,7 +71,7 @@ public record ModelMappers(EntityMappings mappings) implements ThirdPartySemanti
         .map(id -> id.toLowerCase(Locale.ROOT))
         .filter(
             id ->
-                source.lineage().stream()
+                source.ancestry().stream()
                     .flatMap(type -> type.declaration().fields().stream())
                     .noneMatch(field -> field.name().toLowerCase(Locale.ROOT).contains(id)))
         .isPresent();

@@ -2,14 +2,17 @@ package dev.eoslint.analyzer.dialect.effect.persistence;
 
 import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.FailureDomain;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.TypeArguments;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A repository that a library implements.
@@ -30,9 +33,14 @@ record RepositoryType(
   /** The longest chain of base interfaces that is followed. */
   private static final int DEEPEST = 6;
 
+  private static final String COMMON = "org.springframework.data.repository.";
+  private static final String CRUD = COMMON + "CrudRepository";
+  private static final String REACTIVE_CRUD = COMMON + "reactive.ReactiveCrudRepository";
+
   /** Returns {@code type} as a repository, if it is one. */
   static Optional<RepositoryType> of(JavaType type, Catalogue catalogue) {
     return base(type, catalogue, DEEPEST)
+        .or(() -> unlistedBase(type, catalogue))
         .map(
             base -> {
               // A MyBatis-Plus service names its mapper before its entity.
@@ -41,7 +49,11 @@ record RepositoryType(
                       .filter(argument -> base(argument, catalogue, DEEPEST).isEmpty())
                       .findFirst();
               return new RepositoryType(
-                  type.simpleName(), type.symbol(), entity, store(base, entity, catalogue), base);
+                  type.simpleName(),
+                  type.symbol(),
+                  entity,
+                  store(base, entity, catalogue).or(() -> storeOfModule(type)),
+                  base);
             });
   }
 
@@ -84,10 +96,15 @@ record RepositoryType(
   private static Optional<JavaType> base(JavaType type, Catalogue catalogue, int depth) {
     if (catalogue.isMarked("repository", type.name())) {
       return Optional.of(type);
-    } else if (type.symbol().isEmpty() || depth == 0) {
+    } else if (depth == 0
+        || type.name().startsWith("java.")
+        || (depth == DEEPEST && type.symbol().isEmpty() && catalogue.knows(type.name()))) {
       return Optional.empty();
     }
-    TypeSymbol symbol = type.symbol().get();
+    TypeSymbol symbol = type.declaration().orElse(null);
+    if (symbol == null) {
+      return Optional.empty();
+    }
     for (JavaType parent : symbol.superTypes()) {
       Optional<JavaType> base = base(filledIn(parent, symbol, type), catalogue, depth - 1);
       if (base.isPresent()) {
@@ -101,6 +118,52 @@ record RepositoryType(
         .filter(name -> symbol.isInterface())
         .findFirst()
         .map(JavaType::library);
+  }
+
+  /**
+   * Without its jar, a base interface is taken for a {@code CrudRepository} if it belongs to a
+   * module of Spring Data, or is called a repository and takes a mapped entity and its id.
+   */
+  private static Optional<JavaType> unlistedBase(JavaType type, Catalogue catalogue) {
+    return libraryParentsOf(type)
+        .filter(
+            parent -> parent.simpleName().endsWith("Repository") && parent.declaration().isEmpty())
+        .filter(
+            parent ->
+                LibraryName.SPRING_DATA_REPOSITORY.matches(parent.name())
+                    || (parent.arguments().size() == 2
+                        && store(parent, parent.elementType(), catalogue).isPresent()))
+        .findFirst()
+        .map(
+            parent ->
+                JavaType.library(parent.simpleName().contains("Reactive") ? REACTIVE_CRUD : CRUD)
+                    .withArguments(parent.arguments()));
+  }
+
+  /** Few modules of Spring Data are for relational databases. */
+  private static Optional<EffectKind> storeOfModule(JavaType type) {
+    return libraryParentsOf(type)
+        .map(JavaType::name)
+        .filter(
+            name -> !name.startsWith(COMMON) && LibraryName.SPRING_DATA_REPOSITORY.matches(name))
+        .findFirst()
+        .map(
+            name ->
+                LibraryName.RELATIONAL_REPOSITORY.matches(name)
+                    ? EffectKind.ENTITY
+                    : EffectKind.DOCUMENT);
+  }
+
+  private static Stream<JavaType> libraryParentsOf(JavaType type) {
+    return type.symbol().filter(TypeSymbol::isInterface).stream()
+        .flatMap(
+            own ->
+                own.lineage().stream()
+                    .flatMap(
+                        owner ->
+                            owner.superTypes().stream()
+                                .filter(parent -> parent.symbol().isEmpty())
+                                .map(parent -> TypeArguments.seenFrom(own, owner, parent))));
   }
 
   /** Replaces the type parameters of {@code owner} in {@code parent} by those of {@code type}. */

@@ -14,8 +14,11 @@ import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
 import dev.eoslint.analyzer.dialect.effect.sql.StatementShape;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.ir.Annotation;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Effect.Basis;
 import dev.eoslint.analyzer.model.EffectKind;
@@ -28,9 +31,33 @@ import java.util.stream.Stream;
 /** Queries that Spring Data repositories declare by name or by annotation. */
 record SpringDataQueries(EffectReporter reporter) {
 
-  /** Returns the result of a method with {@code @Query}, if it is one. */
+  /** Returns the result of a method with {@code @Query} or of a patch, if it is one. */
   Optional<AbstractValue> call(RepositoryType repository, Invocation invocation) {
-    return repository.declared(invocation).flatMap(method -> call(repository, method, invocation));
+    return repository
+        .declared(invocation)
+        .flatMap(method -> call(repository, method, invocation))
+        .or(() -> patch(repository, invocation));
+  }
+
+  /** In Cosmos DB, {@code save(id, partition, type, operations)} saves no entity, and can add. */
+  private Optional<AbstractValue> patch(RepositoryType repository, Invocation invocation) {
+    if (!invocation.method().equals("save")
+        || invocation.arguments().size() < 4
+        || repository.kind() != EffectKind.DOCUMENT) {
+      return Optional.empty();
+    }
+    boolean increments =
+        Syntax.methodAround(invocation.site(), invocation.frame()).stream()
+            .flatMap(method -> TreeWalk.find(Expression.Call.class, method.declaration()))
+            .anyMatch(each -> each.name().equals("increment") && each.arguments().size() == 2);
+    String call = repository.name() + ".save";
+    reporter.happens(
+        EffectKind.NOSQL,
+        call,
+        WriteDescription.unknown(increments ? Basis.UNKNOWN_CONTENT : Basis.SEEMS_REPEATABLE),
+        invocation);
+    reporter.writes(Write.of(storeOf(repository), Write.Kind.ROW), call, invocation);
+    return Optional.of(invocation.derivedResult());
   }
 
   private Optional<AbstractValue> call(
