@@ -38,7 +38,7 @@ public final class EntityMappings {
         type ->
             read(
                 type,
-                Stream.of("Document", "TableName")
+                Stream.of("Document", "TableName", "Container", "RedisHash")
                     .anyMatch(name -> type.declaration().annotation(name).isPresent())));
   }
 
@@ -50,7 +50,11 @@ public final class EntityMappings {
   }
 
   boolean isEntity(TypeSymbol type) {
-    return of(type).identifier() != Identifier.UNKNOWN;
+    // The id may be in a superclass that is not seen.
+    return of(type).identifier() != Identifier.UNKNOWN
+        || (!type.declaration().extended().isEmpty()
+            && Stream.of("relational", "nosql-entity")
+                .anyMatch(mark -> isMarked(mark, type.declaration().annotations(), type)));
   }
 
   /** Returns the table of an entity, under the names that JPQL and SQL use for it. */
@@ -70,7 +74,8 @@ public final class EntityMappings {
   private EntityMapping read(TypeSymbol entity, boolean keyedByName) {
     boolean inherited =
         entity.superTypeNames().stream()
-            .anyMatch(name -> catalogue.isMarked("generated-by-super-class", name));
+                .anyMatch(name -> catalogue.isMarked("generated-by-super-class", name))
+            || hasGeneratedIdInJar(entity);
     Identifier identifier = inherited ? Identifier.GENERATED : Identifier.UNKNOWN;
     Optional<String> field = Optional.empty();
     if (keyedByName && entity.field("id").isPresent()) {
@@ -153,5 +158,16 @@ public final class EntityMappings {
 
   private boolean isMarked(String mark, List<Annotation> annotations, TypeSymbol owner) {
     return owner.annotationTypes(annotations).anyMatch(name -> catalogue.isMarked(mark, name));
+  }
+
+  /** An id that is assigned in a jar stays unknown: code that is not read may make it random. */
+  private boolean hasGeneratedIdInJar(TypeSymbol entity) {
+    return entity.declaration().annotation("Entity").isPresent()
+        && entity.ancestry().stream()
+            .filter(TypeSymbol::isOutline)
+            .anyMatch(
+                owner ->
+                    owner.declaration().fields().stream()
+                        .anyMatch(field -> isMarked("generated", field.annotations(), owner)));
   }
 }
