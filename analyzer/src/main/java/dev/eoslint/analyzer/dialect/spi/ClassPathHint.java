@@ -13,14 +13,20 @@ import java.util.Optional;
 public final class ClassPathHint {
 
   private final LikelyArtifacts artifacts;
+  private final boolean known;
 
   public ClassPathHint(ModuleContext module) {
-    boolean lacking =
-        !module.classPath().isKnown() && module.unit().kind() == AnalysisUnit.Kind.APPLICATION;
+    this.known = module.classPath().isKnown();
+    boolean lacking = !known && module.unit().kind() == AnalysisUnit.Kind.APPLICATION;
     this.artifacts =
         lacking
             ? LikelyArtifacts.outside(module.unit().classPath(), module.dependencies().artifacts())
             : new LikelyArtifacts(List.of());
+  }
+
+  /** Returns whether the class path is known, so that there are no sources to ask for. */
+  public boolean isKnown() {
+    return known;
   }
 
   /** Returns the hint for a call that the code named {@code user} makes on {@code type}. */

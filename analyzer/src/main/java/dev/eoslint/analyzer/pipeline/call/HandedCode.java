@@ -59,7 +59,9 @@ final class HandedCode {
                     hook.declaration().nameSite(),
                     "'%s', which is not in the sources, calls this method and may catch its failures."
                         .formatted(call.method()),
-                    "Include the sources of the base class, or review what it does with a failure.",
+                    hook.owner().ancestry().stream().anyMatch(TypeSymbol::isOutline)
+                        ? "Review what the base class does with a failure."
+                        : "Include the sources of the base class, or review what it does with a failure.",
                     Event.Matters.ALWAYS));
   }
 

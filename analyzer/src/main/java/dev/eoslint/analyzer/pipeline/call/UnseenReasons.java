@@ -73,7 +73,7 @@ final class UnseenReasons {
         || type.is("java.util.concurrent.Callable")) {
       return UNKNOWN_FUNCTION;
     }
-    return type.isVariable() ? UNKNOWN_RECEIVER : NOT_IN_SOURCES;
+    return type.isVariable() ? UNKNOWN_RECEIVER : outside(List.of(type));
   }
 
   private static Obstacle inheritedBy(TypeSymbol type) {
@@ -86,6 +86,16 @@ final class UnseenReasons {
         : new Obstacle(
             GapKind.UNSEEN_CODE,
             "seems to be inherited from %s outside the sources".formatted(parents),
-            NOT_IN_SOURCES.remedy());
+            outside(CallDefaults.libraryParentsOf(type)).remedy());
+  }
+
+  /** Nobody can add the sources of what the build has generated or taken from a jar. */
+  private static Obstacle outside(List<JavaType> types) {
+    return types.stream().allMatch(type -> type.declaration().isPresent())
+        ? new Obstacle(
+            GapKind.UNSEEN_CODE,
+            NOT_IN_SOURCES.predicate(),
+            DECLARE + ", since its code is not followed.")
+        : NOT_IN_SOURCES;
   }
 }

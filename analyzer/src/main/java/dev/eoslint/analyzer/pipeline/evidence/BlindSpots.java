@@ -119,7 +119,9 @@ public record BlindSpots(FlowCode code, Search search, FlowFacts flows, ClassPat
               Doubt.LOSS_AND_DUPLICATE,
               site,
               subject + " and can send or commit with what it is given.",
-              "Include its sources, or make these calls in the pipeline itself.",
+              hint.isKnown()
+                  ? "Make these calls in the pipeline itself."
+                  : "Include its sources, or make these calls in the pipeline itself.",
               hint.forCode(unseen.type(), flow.origin().qualifiedName())));
     } else if (risk == Risk.SENDS && code.trace().meanings().isDropped(site)) {
       flow.note(
@@ -128,7 +130,9 @@ public record BlindSpots(FlowCode code, Search search, FlowFacts flows, ClassPat
               Doubt.LOSS_AND_DUPLICATE,
               site,
               subject + " and may return before Kafka has the record.",
-              "Wait for its result if it has one, or include its sources.",
+              hint.isKnown()
+                  ? "Wait for its result if it has one, or send in the pipeline itself."
+                  : "Wait for its result if it has one, or include its sources.",
               hint.forCode(unseen.type(), flow.origin().qualifiedName())));
     } else if (hasEffect(unseen, site)) {
       flow.noteUnseenWork(
