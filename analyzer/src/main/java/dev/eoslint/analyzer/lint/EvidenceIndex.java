@@ -120,9 +120,20 @@ final class EvidenceIndex {
 
   List<Problem> addedTo(List<Problem> problems, Rule rule) {
     RuleInfo info = rule.getClass().getAnnotation(RuleInfo.class);
-    List<EvidenceClass> ofRule = info == null ? List.of() : List.of(info.evidence());
+    List<EvidenceClass> ofRule = info == null ? List.of() : takenBy(info);
     return problems.stream()
         .map(problem -> classOf(problem, ofRule).map(problem::withEvidence).orElse(problem))
+        .toList();
+  }
+
+  /**
+   * A rule on effects tells an unknown call by the effect itself. A suspect at its place can be of
+   * another call, since one line of an SDK sends its reads and its writes.
+   */
+  private static List<EvidenceClass> takenBy(RuleInfo rule) {
+    return Stream.of(rule.evidence())
+        .filter(
+            each -> each != EvidenceClass.UNKNOWN_CALL || !List.of(rule.tags()).contains("effects"))
         .toList();
   }
 

@@ -137,9 +137,10 @@ record LibraryProblems(List<Flow> flows, Peers peers) {
             : problem.severity(),
         problem.confidence(),
         doubt.map(text -> (problem.why() + " This assumes: " + text).strip()).orElse(problem.why()),
-        atPeer
+        // A library is right to make the request that it is asked for. The caller repeats it.
+        atPeer || rule.tags().contains("effects")
             ? problem.fix()
-            : "The cause is in %s: change it there, or replace that part with code or settings of your own. %s"
+            : "The cause is in %s: replace that part with code or settings of your own, or tell its maintainers. %s"
                 .formatted(library, problem.fix())
                 .strip(),
         Optional.empty(),

@@ -1,6 +1,7 @@
 package dev.eoslint.rules.effect;
 
 import dev.eoslint.analyzer.knowledge.names.Guess;
+import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.SideWork;
 import java.util.List;
@@ -15,6 +16,9 @@ final class BusinessCalls {
    * call itself.
    */
   static Optional<String> of(Effect effect) {
+    if (intoLibrary(effect).isPresent()) {
+      return intoLibrary(effect);
+    }
     List<String> methods = methodsOn(effect);
     return methods.stream()
         .filter(method -> !Guess.PLUMBING_CALL.matches(method))
@@ -26,8 +30,22 @@ final class BusinessCalls {
   static Optional<String> above(Effect effect) {
     return methodsOn(effect).stream()
         .reduce((outer, inner) -> inner)
-        .filter(Guess.PLUMBING_CALL::matches)
+        .filter(own -> Guess.PLUMBING_CALL.matches(own) && intoLibrary(effect).isEmpty())
         .flatMap(own -> of(effect).filter(business -> !business.equals(own)));
+  }
+
+  /** Returns the method of a jar that the application calls, if the effect happens below it. */
+  static Optional<String> intoLibrary(Effect effect) {
+    return effect
+        .site()
+        .library()
+        .flatMap(
+            jar ->
+                effect.path().stream()
+                    .filter(step -> step.site().library().isEmpty())
+                    .reduce((outer, inner) -> inner))
+        .map(CallStep::description)
+        .filter(methodsOn(effect)::contains);
   }
 
   private static List<String> methodsOn(Effect effect) {

@@ -83,6 +83,13 @@ enum EffectFixes {
         " If one %s %s several, give each its own suffix, such as the item or recipient. "
                 .formatted(subject, effect.kind().domain().remembers() ? "saves" : "makes")
             + choiceOfId;
+    // The caller of a library has no hand on the request that it builds.
+    if (takesKey(effect.kind()) && effect.site().library().isPresent()) {
+      return "Pass an idempotency key if the library takes one. Otherwise store %s after the call and skip known ids, which makes duplicates rare."
+              .formatted(id)
+          + choice
+          + KEEP_SENDING;
+    }
     return switch (effect.kind()) {
       case HTTP ->
           "Send an idempotency key, which the server must honor: %s."

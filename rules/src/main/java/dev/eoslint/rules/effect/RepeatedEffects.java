@@ -111,7 +111,9 @@ public record RepeatedEffects(String where, String cause) {
   static String subject(Effect effect) {
     String withArticle = effect.kind().phrase();
     return "%s '%s'"
-        .formatted(capitalised(withArticle.substring(withArticle.indexOf(' ') + 1)), effect.call());
+        .formatted(
+            capitalised(withArticle.substring(withArticle.indexOf(' ') + 1)),
+            BusinessCalls.intoLibrary(effect).orElse(effect.call()));
   }
 
   static String capitalised(String text) {

@@ -118,7 +118,7 @@ public record TransactionalEffects(RepeatedEffects wording) {
             .orElse("");
     String subject =
         effect.kind() == EffectKind.REMOTE_CALL
-            ? "Call '%s'".formatted(effect.call())
+            ? "Call '%s'".formatted(BusinessCalls.intoLibrary(effect).orElse(effect.call()))
             : RepeatedEffects.subject(effect);
     String fault =
         effect.basis() == Basis.SEEMS_REPEATABLE
