@@ -70,6 +70,25 @@ final class ResultReuseTest {
   }
 
   @Test
+  void generatedClassThatAListenerUsesIsAnInput() throws Exception {
+    String client = "orders/target/generated-sources/openapi/bank/PayoutsApi.java";
+    project.write(
+        "orders/src/main/java/Prizes.java",
+        """
+        class Prizes {
+          bank.PayoutsApi api;
+          @org.springframework.kafka.annotation.KafkaListener(topics = "prizes")
+          void on(String prize) { api.createPayout(prize); }
+        }
+        """);
+    assertMissThenHit();
+    project.write(client, "package bank; class PayoutsApi { int one; }");
+    assertMissThenHit();
+    cached.replaceUnnoticed(client, "one", "two");
+    assertMissThenHit();
+  }
+
+  @Test
   void handWrittenFolderWithTheNameOfOutputIsSeen() throws Exception {
     assertMissThenHit();
     project.write("orders/bin/Tool.java", ScratchProject.relay("tool-tx").replace("Relay", "Tool"));
