@@ -114,6 +114,7 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
                 .filter(read -> read.store().is(table)),
             Computed.accumulated(state).filter(read -> read.store().mayBe(table)))
         .flatMap(read -> read.column().stream())
+        .filter(column -> !IdempotencyNames.isBookkeeping(column))
         .filter(column -> shape.assigns(column) && !testsState(invocation))
         .findFirst();
   }
