@@ -2,11 +2,14 @@ package dev.eoslint.analyzer.dialect.effect.persistence;
 
 import dev.eoslint.analyzer.dialect.effect.call.CallObjects;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
+import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.model.Value;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -80,7 +83,7 @@ record JooqQuery(Draft draft) {
   }
 
   /** Makes the parts the SQL of the draft. */
-  void finish() {
+  void finish(State state) {
     String table = get(Part.TABLE);
     String where = after(" WHERE ", get(Part.WHERE));
     String text =
@@ -107,7 +110,19 @@ record JooqQuery(Draft draft) {
                       .formatted(table, get(Part.WHERE), assignments());
           default -> JooqTerm.HOLE;
         };
-    draft.sql(CallObjects.constant(text));
+    // A calculation is judged whether or not the retry meets its row.
+    boolean open = mayMissItsRow(state) && !assignments().contains("(");
+    draft.sql(CallObjects.constant(open ? JooqTerm.HOLE : text));
+  }
+
+  /** Where the key of an upsert is not seen, any value that is new in each attempt may be it. */
+  private boolean mayMissItsRow(State state) {
+    Predicate<AbstractValue> changes = value -> ValueOrigins.of(value, state).changesOnRetry();
+    return get(Part.VERB).equals("MERGE")
+        ? get(Part.WHERE).contains(JooqTerm.HOLE)
+            || draft.attributes().values().stream().anyMatch(changes)
+        : !get(Part.CONFLICT).isEmpty()
+            && draft.parameter("new_" + OTHER_COLUMNS).filter(changes).isPresent();
   }
 
   private String row() {

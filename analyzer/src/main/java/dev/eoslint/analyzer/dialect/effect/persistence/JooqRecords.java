@@ -108,7 +108,7 @@ public record JooqRecords(StatementExecutions executions) implements ThirdPartyS
           "AND", String.join("_", words.subList(words.indexOf("by") + 1, words.size())) + " = ?");
     }
     query.draft().parameters(call.arguments());
-    query.finish();
+    query.finish(call.state());
     return Optional.of(execute(query.draft(), call));
   }
 
@@ -176,7 +176,7 @@ public record JooqRecords(StatementExecutions executions) implements ThirdPartyS
       query.put(JooqQuery.Part.CONFLICT, "ON DUPLICATE KEY UPDATE");
       row.addTo(query);
     }
-    query.finish();
+    query.finish(row.call().state());
     return query.draft();
   }
 

@@ -2,13 +2,16 @@ package dev.eoslint.analyzer.dialect.effect.persistence;
 
 import dev.eoslint.analyzer.dialect.effect.call.CallObjects;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
+import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
 import dev.eoslint.analyzer.dialect.effect.persistence.JooqQuery.Part;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.knowledge.names.Words;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -35,7 +38,7 @@ final class JooqStatements {
       translation.start();
     } else if (draft.attributes().containsKey(Part.VERB.name())) {
       translation.clause();
-      translation.query.finish();
+      translation.query.finish(call.state());
     }
   }
 
@@ -93,7 +96,7 @@ final class JooqStatements {
         return;
       }
     }
-    query.finish();
+    query.finish(call.state());
   }
 
   /** A batch or a fetch takes queries, a text of SQL, or a table with conditions. */
@@ -110,7 +113,7 @@ final class JooqStatements {
     } else {
       query.start("SELECT", table);
       restrict("AND", "%s", 1);
-      query.finish();
+      query.finish(call.state());
     }
   }
 
@@ -180,12 +183,18 @@ final class JooqStatements {
   private void values() {
     List<String> columns =
         Stream.of(query.get(Part.COLUMNS).split(",", -1)).filter(name -> !name.isEmpty()).toList();
-    if (query.get(Part.VERB).equals("INSERT")) {
-      for (int index = 0; index < arguments.size(); index++) {
-        query.set(
-            columns.size() == arguments.size() ? columns.get(index) : JooqTerm.HOLE,
-            arguments.get(index));
-      }
+    if (!query.get(Part.VERB).equals("INSERT")) {
+      arguments.forEach(each -> query.draft().nextParameter(each.value()));
+    } else if (columns.size() == arguments.size() && !columns.contains(JooqTerm.HOLE)) {
+      IntStream.range(0, columns.size())
+          .forEach(index -> query.set(columns.get(index), arguments.get(index)));
+    } else {
+      // One value stands for all, and one that changes matters most.
+      arguments.stream()
+          .max(
+              Comparator.comparing(
+                  each -> ValueOrigins.of(each.value(), call.state()).changesOnRetry()))
+          .ifPresent(each -> query.set(JooqTerm.HOLE, each));
     }
   }
 

@@ -55,7 +55,7 @@ record JooqTerm(Optional<String> sql, AbstractValue value) {
                 () ->
                     value.alternatives().stream()
                         .flatMap(each -> objects.typeOf(each).stream())
-                        .filter(type -> type.startsWith(PACKAGE))
+                        .filter(type -> type.startsWith(PACKAGE) || type.equals("java.lang.Object"))
                         .findFirst()
                         .map(builtElsewhere -> HOLE))
             .or(
