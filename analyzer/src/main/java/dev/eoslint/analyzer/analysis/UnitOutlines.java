@@ -109,7 +109,7 @@ final class UnitOutlines implements Outlines {
     return member.annotations().stream().map(name -> new Annotation(site, name, Map.of())).toList();
   }
 
-  private static TypeName written(ClassOutline.Type type, Site site) {
+  private static TypeName written(ClassOutline.TypeUse type, Site site) {
     return new TypeName(
         site,
         type.name(),

@@ -10,23 +10,23 @@ import java.util.List;
 public record ClassOutline(
     boolean isInterface,
     List<String> typeParameters,
-    List<Type> parents,
+    List<TypeUse> parents,
     List<Member> fields,
     List<Member> methods) {
   /** A type or type variable. A wildcard is given by its bound. */
-  public record Type(String name, List<Type> arguments, int arrayDepth) {
-    public static final Type OBJECT = named("java.lang.Object");
+  public record TypeUse(String name, List<TypeUse> arguments, int arrayDepth) {
+    public static final TypeUse OBJECT = named("java.lang.Object");
 
-    public static Type named(String name) {
-      return new Type(name, List.of(), 0);
+    public static TypeUse named(String name) {
+      return new TypeUse(name, List.of(), 0);
     }
   }
 
   /** A field, or a method with its return type. */
   public record Member(
       String name,
-      Type type,
-      List<Type> parameters,
+      TypeUse type,
+      List<TypeUse> parameters,
       boolean variableArity,
       List<String> annotations) {}
 }

@@ -57,7 +57,7 @@ public record ClassPath(List<Jar> jars, List<Path> listed) {
     return jars.isEmpty()
         ? Optional.empty()
         : withPackage(packageOf(qualifiedName))
-            .flatMap(jar -> OutlineReader.read(jar.archive(), entryOf(qualifiedName)).stream())
+            .flatMap(jar -> ClassOutlineReader.read(jar.archive(), entryOf(qualifiedName)).stream())
             .findFirst();
   }
 

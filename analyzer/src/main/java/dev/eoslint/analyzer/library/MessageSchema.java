@@ -109,7 +109,7 @@ public record MessageSchema(Set<String> packages, Map<String, Set<String>> field
                             name ->
                                 new ClassOutline.Member(
                                     name,
-                                    ClassOutline.Type.OBJECT,
+                                    ClassOutline.TypeUse.OBJECT,
                                     List.of(),
                                     /* variableArity= */ false,
                                     List.of()))

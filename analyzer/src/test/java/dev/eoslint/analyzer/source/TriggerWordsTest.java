@@ -21,10 +21,17 @@ final class TriggerWordsTest {
   }
 
   @ParameterizedTest
-  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "JAVA")
+  @EnumSource(
+      mode = EnumSource.Mode.EXCLUDE,
+      names = {"JAVA", "MESSAGE_SCHEMA"})
   void seeksConfigurationWordsInAllOtherFilesWhateverTheirCase(FileKind kind) {
     assertThat(matter(kind, "Bootstrap-Servers: a")).isTrue();
     assertThat(matter(kind, "KafkaProducer")).isFalse();
+  }
+
+  @Test
+  void seeksNoSettingsInTheSchemaOfAMessage() {
+    assertThat(matter(FileKind.MESSAGE_SCHEMA, "Bootstrap-Servers: a")).isFalse();
   }
 
   private static boolean matter(FileKind kind, String text) {

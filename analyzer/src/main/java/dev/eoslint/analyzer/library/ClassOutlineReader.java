@@ -1,7 +1,7 @@
 package dev.eoslint.analyzer.library;
 
 import dev.eoslint.analyzer.library.ClassOutline.Member;
-import dev.eoslint.analyzer.library.ClassOutline.Type;
+import dev.eoslint.analyzer.library.ClassOutline.TypeUse;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,13 +17,13 @@ import org.objectweb.asm.tree.AnnotationNode;
 import org.objectweb.asm.tree.ClassNode;
 
 /** Reads the outline of a class file. That takes a fraction of the time of decompiling it. */
-final class OutlineReader {
-  private OutlineReader() {}
+final class ClassOutlineReader {
+  private ClassOutlineReader() {}
 
   /** Returns nothing for a class that is absent or cannot be read. */
   static Optional<ClassOutline> read(Archive jar, String entry) {
     try {
-      return jar.read(entry).map(OutlineReader::read);
+      return jar.read(entry).map(ClassOutlineReader::read);
     } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException malformed) {
       return Optional.empty();
     }
@@ -41,7 +41,7 @@ final class OutlineReader {
     return new ClassOutline(
         (type.access & Opcodes.ACC_INTERFACE) != 0,
         List.copyOf(header.variables),
-        header.types().stream().filter(parent -> !parent.equals(Type.OBJECT)).toList(),
+        header.types().stream().filter(parent -> !parent.equals(TypeUse.OBJECT)).toList(),
         type.fields.stream()
             .map(
                 field ->
@@ -68,7 +68,7 @@ final class OutlineReader {
       Signature signature,
       boolean variableArity,
       @Nullable List<AnnotationNode> annotations) {
-    List<Type> types = signature.types();
+    List<TypeUse> types = signature.types();
     return new Member(
         name,
         types.get(types.size() - 1),
@@ -86,7 +86,7 @@ final class OutlineReader {
   private static final class Signature extends SignatureVisitor {
     private final List<String> variables = new ArrayList<>();
     private final List<Signature> parts = new ArrayList<>();
-    private String name = Type.OBJECT.name();
+    private String name = TypeUse.OBJECT.name();
     private int arrayDepth;
 
     private Signature() {
@@ -99,9 +99,9 @@ final class OutlineReader {
       return signature;
     }
 
-    List<Type> types() {
+    List<TypeUse> types() {
       return parts.stream()
-          .map(part -> new Type(part.name, part.types(), part.arrayDepth))
+          .map(part -> new TypeUse(part.name, part.types(), part.arrayDepth))
           .toList();
     }
 
