@@ -9,18 +9,18 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * Words a text as formats 1 to 3 of the Markdown map do, so that a committed map of those formats
- * does not turn stale through a rewording.
+ * Words a text as an earlier format of the Markdown map does, so that a committed map does not turn
+ * stale through a rewording.
  */
 final class EarlierWording {
-  private static final String TABLE = "map-wording-3.tsv";
-  private static final List<Phrase> PHRASES = read();
+  private static final List<Phrase> PHRASES =
+      Stream.of(4, 3).flatMap(format -> read(format).stream()).toList();
 
-  private record Phrase(String today, String earlier) {
+  private record Phrase(String today, String earlier, int lastFormat) {
 
     /** A gap can quote a sentence after a colon, in lower case. */
     Stream<Phrase> withQuotedForm() {
-      return Stream.of(this, new Phrase(quoted(today), quoted(earlier)));
+      return Stream.of(this, new Phrase(quoted(today), quoted(earlier), lastFormat));
     }
 
     private static String quoted(String text) {
@@ -30,22 +30,25 @@ final class EarlierWording {
 
   private EarlierWording() {}
 
-  static String of(String text) {
+  static String of(String text, int format) {
     String earlier = text;
     for (Phrase phrase : PHRASES) {
-      earlier = earlier.replace(phrase.today(), phrase.earlier());
+      if (format <= phrase.lastFormat()) {
+        earlier = earlier.replace(phrase.today(), phrase.earlier());
+      }
     }
     return earlier;
   }
 
-  private static List<Phrase> read() {
+  private static List<Phrase> read(int lastFormat) {
+    String name = "map-wording-" + lastFormat + ".tsv";
     try (InputStream table =
-        Objects.requireNonNull(EarlierWording.class.getResourceAsStream(TABLE), TABLE)) {
+        Objects.requireNonNull(EarlierWording.class.getResourceAsStream(name), name)) {
       return new String(table.readAllBytes(), StandardCharsets.UTF_8)
           .lines()
           .filter(line -> !line.startsWith("#"))
           .map(line -> line.split("\t", 2))
-          .flatMap(cells -> new Phrase(cells[0], cells[1]).withQuotedForm())
+          .flatMap(cells -> new Phrase(cells[0], cells[1], lastFormat).withQuotedForm())
           .toList();
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);

@@ -36,7 +36,6 @@ record MapMarkdownReport(int format) implements Report {
 
   private static final int FIRST_WITH_DEAD_BRANCHES = 3;
   private static final int FIRST_WITH_CONTAINER_DEFAULTS = 5;
-  private static final int LAST_WITH_EARLIER_WORDING = 3;
 
   /** It names no advisory gaps and no remedies. It is written only to check a committed map. */
   static final int FIRST_FORMAT = 1;
@@ -231,7 +230,7 @@ record MapMarkdownReport(int format) implements Report {
   }
 
   private String worded(String text) {
-    return format <= LAST_WITH_EARLIER_WORDING ? EarlierWording.of(text) : text;
+    return EarlierWording.of(text, format);
   }
 
   /** The guess at a dependency is advice for one run, and would make committed maps stale. */

@@ -116,6 +116,9 @@ final class FakeHost implements Host {
   }
 
   @Override
+  public void misses(Val key, Site removal, Op.Call call) {}
+
+  @Override
   public void handled(Op.Call call) {
     events.add("handled");
   }

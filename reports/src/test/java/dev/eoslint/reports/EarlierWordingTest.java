@@ -1,0 +1,24 @@
+package dev.eoslint.reports;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class EarlierWordingTest {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      5 | It may have a side effect. Declare it, since its code is not followed.
+      4 | It may have a side effect. Declare it, or include its sources.
+      3 | It may have an effect. Declare it, or include its sources.
+      """)
+  void eachFormatKeepsItsWords(int format, String expected) {
+    assertThat(
+            EarlierWording.of(
+                "It may have a side effect. Declare it, since its code is not followed.", format))
+        .isEqualTo(expected);
+  }
+}
