@@ -692,6 +692,7 @@
         <module>verification/kotlin-proofs</module>
         <module>verification/oracle</module>
         <module>verification/spring-proofs</module>
+        <module>verification/store-proofs</module>
       </modules>
     </profile>
     <!-- Adds sources and Javadoc. See docs/internals/releasing.md. -->

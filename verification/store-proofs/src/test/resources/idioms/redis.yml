@@ -1,0 +1,96 @@
+server: redis
+starter: data-redis
+given: |
+  redis.call('SET', 'total:ann', 100)
+  redis.call('RPUSH', 'queue:ann', 'a', 'b', 'c')
+imports: |
+  org.springframework.data.annotation.Id
+  org.springframework.data.redis.core.RedisHash
+  org.springframework.data.redis.core.StringRedisTemplate
+  org.springframework.data.redis.core.script.RedisScript
+  org.springframework.data.repository.CrudRepository
+fields:
+  redis: StringRedisTemplate
+  parcels: Parcels
+types:
+  Parcel: |
+    @RedisHash("parcels")
+    public record Parcel(@Id String id, long amount) {}
+  Parcels: |
+    public interface Parcels extends CrudRepository<Parcel, String> {}
+
+idioms:
+  set-and-expire:
+    retry: harmless
+    code: |
+      redis.opsForValue().set("total:" + event.account(), "0");
+      redis.expire("total:" + event.account(), Duration.ofDays(1));
+  delete:
+    retry: harmless
+    code: |
+      redis.delete("total:" + event.account());
+  increment:
+    retry: repeats
+    code: |
+      redis.opsForValue().increment("total:" + event.account(), event.amount());
+  get-add-and-set:
+    retry: repeats
+    code: |
+      long total = Long.parseLong(redis.opsForValue().get("total:" + event.account()));
+      redis.opsForValue().set("total:" + event.account(), String.valueOf(total + event.amount()));
+  push:
+    retry: repeats
+    code: |
+      redis.opsForList().rightPush("queue:" + event.account(), event.eventId());
+  pop:
+    retry: repeats
+    code: |
+      redis.opsForList().leftPop("queue:" + event.account());
+  add-to-set:
+    retry: harmless
+    code: |
+      redis.opsForSet().add("accounts", event.account());
+  add-random-member:
+    retry: repeats
+    code: |
+      redis.opsForZSet().add("jobs", UUID.randomUUID().toString(), event.amount());
+  set-if-absent:
+    retry: harmless
+    code: |
+      redis.opsForValue().setIfAbsent("seen:" + event.eventId(), "1", Duration.ofDays(7));
+  set-if-absent-skips-send:
+    retry: loses-send
+    code: |
+      if (Boolean.TRUE.equals(redis.opsForValue().setIfAbsent("seen:" + event.eventId(), "1", Duration.ofDays(7)))) {
+        kafka.send("out", event.account());
+      }
+  find-or-create:
+    retry: harmless
+    code: |
+      String cart = redis.opsForValue().get("cart:" + event.account());
+      if (cart == null) {
+        cart = UUID.randomUUID().toString();
+        redis.opsForValue().set("owner:" + cart, event.account());
+        redis.opsForValue().set("cart:" + event.account(), cart);
+      }
+  script-that-increments:
+    retry: repeats
+    code: |
+      redis.execute(
+          RedisScript.of("return redis.call('INCRBY', KEYS[1], ARGV[1])", Long.class),
+          List.of("total:" + event.account(), "seen:" + event.eventId()), String.valueOf(event.amount()));
+  script-with-mark:
+    retry: harmless
+    advised: external-effect-in-transaction
+    code: |
+      redis.execute(
+          RedisScript.of("if redis.call('SETNX', KEYS[2], 1) == 1 then return redis.call('INCRBY', KEYS[1], ARGV[1]) end return 0", Long.class),
+          List.of("total:" + event.account(), "seen:" + event.eventId()), String.valueOf(event.amount()));
+  save-under-event-id:
+    retry: harmless
+    code: |
+      parcels.save(new Parcel(event.eventId(), event.amount()));
+  save-without-id:
+    retry: repeats
+    code: |
+      parcels.save(new Parcel(null, event.amount()));
