@@ -81,6 +81,7 @@ idioms:
   save-under-assigned-id:
     retry: never-works
     throws: DbActionExecutionException
+    unchecked: The same code is correct if something else has made the row.
     code: |
       parcels.save(new Parcel(event.eventId(), event.amount()));
   save-if-missing:

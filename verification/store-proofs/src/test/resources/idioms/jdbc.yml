@@ -172,6 +172,18 @@ idioms:
       if (jdbc.queryForObject("INSERT INTO processed_events (id, outcome) VALUES (?, 'paid') ON CONFLICT (id) DO UPDATE SET outcome = EXCLUDED.outcome RETURNING (xmax = 0)", Boolean.class, event.eventId())) {
         jdbc.update("UPDATE wallets SET total = total + ? WHERE id = ?", event.amount(), event.account());
       }
+  count-of-do-update-for-same-or-newer:
+    retry: repeats
+    code: |
+      if (jdbc.update("INSERT INTO processed_events (id, outcome) VALUES (?, 'paid') ON CONFLICT (id) DO UPDATE SET outcome = EXCLUDED.outcome WHERE processed_events.outcome <= EXCLUDED.outcome", event.eventId()) > 0) {
+        jdbc.update("UPDATE wallets SET total = total + ? WHERE id = ?", event.amount(), event.account());
+      }
+  count-of-do-update-is-one:
+    retry: repeats
+    code: |
+      if (jdbc.update("INSERT INTO processed_events (id, outcome) VALUES (?, 'paid') ON CONFLICT (id) DO UPDATE SET outcome = EXCLUDED.outcome", event.eventId()) == 1) {
+        jdbc.update("UPDATE wallets SET total = total + ? WHERE id = ?", event.amount(), event.account());
+      }
   count-of-plain-update:
     retry: repeats
     code: |
@@ -184,6 +196,14 @@ idioms:
       if (jdbc.update("UPDATE wallets SET status = 'PAID' WHERE id = ? AND status = 'NEW'", event.account()) > 0) {
         jdbc.update("UPDATE wallets SET total = total + ? WHERE id = ?", event.amount(), event.account());
       }
+  count-of-plain-update-before-insert:
+    retry: repeats
+    code: |
+      if (jdbc.update("UPDATE wallets SET status = 'PAID' WHERE id = ?", event.account()) != 1) {
+        throw new IllegalStateException();
+      }
+      jdbc.update("UPDATE wallets SET total = total + ? WHERE id = ?", event.amount(), event.account());
+      jdbc.update("INSERT INTO wallets (id) VALUES (?) ON CONFLICT DO NOTHING", event.eventId());
   violation-caught:
     retry: harmless
     code: |

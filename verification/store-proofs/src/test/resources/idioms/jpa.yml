@@ -135,6 +135,8 @@ types:
       int insertIfAbsent(String id);
       @Modifying @Query(value = "INSERT INTO processed_events (id) VALUES (:id)", nativeQuery = true)
       int insert(String id);
+      @Modifying @Query(value = "INSERT INTO processed_events (id) VALUES (:id) ON CONFLICT (id) DO UPDATE SET outcome = NULL", nativeQuery = true)
+      int upsert(String id);
     }
   Desk: |
     @Component
@@ -325,6 +327,24 @@ idioms:
     code: |
       if (processedEvents.insertIfAbsent(event.eventId()) > 0) {
         wallets.credit(event.account(), event.amount());
+      }
+  count-of-native-upsert:
+    retry: repeats
+    code: |
+      if (processedEvents.upsert(event.eventId()) > 0) {
+        wallets.credit(event.account(), event.amount());
+      }
+  violation-caught-under-status:
+    retry: harmless
+    code: |
+      Wallet wallet = wallets.findById(event.account()).orElseThrow();
+      if (!"PAID".equals(wallet.getStatus())) {
+        wallet.setStatus("PAID");
+        try {
+          receipts.saveAndFlush(new Receipt(event.eventId()));
+        } catch (DataIntegrityViolationException known) {
+          System.out.println("Known.");
+        }
       }
   handler-around-merge:
     retry: repeats

@@ -278,6 +278,26 @@ idioms:
       mongo.upsert(
           Query.query(Criteria.where("account").is(event.account()).and("status").is("NEW")),
           new Update().set("status", "PAID"), "wallets");
+  increment-unless-closed:
+    retry: repeats
+    code: |
+      mongo.updateFirst(
+          Query.query(Criteria.where("_id").is(event.account()).and("status").ne("CLOSED")),
+          new Update().inc("total", event.amount()).set("status", "PAID"), "wallets");
+  matched-count-of-update:
+    retry: repeats
+    code: |
+      if (mongo.updateFirst(
+          Query.query(Criteria.where("_id").is(event.account())),
+          new Update().set("revision", event.amount()), "wallets").getMatchedCount() > 0) {
+        notes.save(new Note(event.account()));
+      }
+  guarded-fluent-upsert:
+    retry: repeats
+    code: |
+      mongo.update(Wallet.class)
+          .matching(Criteria.where("account").is(event.account()).and("seen").ne(event.eventId()))
+          .apply(new Update().inc("total", event.amount()).push("seen", event.eventId())).upsert();
   handler-around-increment:
     retry: repeats
     code: |

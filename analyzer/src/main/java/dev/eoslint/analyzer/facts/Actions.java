@@ -50,10 +50,11 @@ public final class Actions {
           send.site(), send.check(), send.call(), send.mark(), send.order(), path);
     }
     Effect effect = (Effect) action;
-    return copy(effect, effect.evidence(), path);
+    return copy(effect, effect.evidence(), path, effect.failsOnRetry());
   }
 
-  static Effect copy(Effect of, List<IdempotencyEvidence> evidence, List<CallStep> path) {
+  static Effect copy(
+      Effect of, List<IdempotencyEvidence> evidence, List<CallStep> path, boolean failsOnRetry) {
     return new Effect(
         of.site(),
         of.kind(),
@@ -63,7 +64,8 @@ public final class Actions {
         evidence,
         path,
         of.basis(),
-        of.declarableType());
+        of.declarableType(),
+        failsOnRetry);
   }
 
   /** Returns the calls of {@code inner} after those that it shares with {@code outer}. */

@@ -18,6 +18,11 @@ public interface Adviser {
   List<AroundAdvice> around(
       MethodSymbol method, Frame frame, Function<MethodSymbol, Routine> lower);
 
+  /** Returns only the transactions among that advice. */
+  default List<AroundAdvice> transactions(MethodSymbol method, Frame frame) {
+    return List.of();
+  }
+
   /** Returns whether its advice can move a call of {@code method} to another thread. */
   default boolean mayRunElsewhere(MethodSymbol method) {
     return false;

@@ -24,7 +24,7 @@ public final class CallMeanings {
   private final Map<Place, String> databases = new HashMap<>();
   private final Set<Place> undeclaredKeys = new LinkedHashSet<>();
   private final Set<Place> untracedKeys = new LinkedHashSet<>();
-  private final Set<Place> uncheckedInserts = new HashSet<>();
+  private final Map<Place, UncheckedInsert> uncheckedInserts = new HashMap<>();
   private final Set<Place> unplaced = new HashSet<>();
   private final Set<Site> managed = new HashSet<>();
   private final Set<Place> lazy = new HashSet<>();
@@ -49,6 +49,13 @@ public final class CallMeanings {
    * @param certain whether it changes an amount, and no unseen code gets the entity
    */
   public record UnsavedChange(Place place, Site query, boolean certain) {}
+
+  /**
+   * An insert that a unique key rejects in a retry, and whose table the code has not read.
+   *
+   * @param marksEvent whether its key is there to reject a known event
+   */
+  public record UncheckedInsert(Rejection rejection, boolean marksEvent) {}
 
   CallMeanings(Recording recording) {
     this.recording = recording;
@@ -85,13 +92,12 @@ public final class CallMeanings {
     untracedKeys.add(insert);
   }
 
-  /** Says that the code around {@code insert} does not expect its row to exist. */
-  public void insertsUnchecked(Place insert) {
-    uncheckedInserts.add(insert);
+  public void insertsUnchecked(Place place, UncheckedInsert insert) {
+    uncheckedInserts.put(place, insert);
   }
 
-  public boolean isUncheckedInsert(Place place) {
-    return uncheckedInserts.contains(place);
+  public Optional<UncheckedInsert> uncheckedInsertAt(Place place) {
+    return Optional.ofNullable(uncheckedInserts.get(place));
   }
 
   public Stream<Place> insertsWithUntracedKey() {

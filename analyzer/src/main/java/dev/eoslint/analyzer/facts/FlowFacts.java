@@ -142,7 +142,11 @@ public final class FlowFacts {
         .map(
             shown ->
                 Stream.concat(
-                        effect.evidence().stream().filter(IdempotencyEvidence::accepted),
+                        effect.evidence().stream()
+                            .filter(
+                                each ->
+                                    each.accepted()
+                                        || each.kind() == IdempotencyEvidence.Kind.MISSING_ROW),
                         shown.getValue().stream())
                     .distinct()
                     .toList())
@@ -153,8 +157,17 @@ public final class FlowFacts {
                         each ->
                             each.accepted()
                                 || each.kind() == IdempotencyEvidence.Kind.BLOCKED_WORK))
-        .map(evidence -> Actions.copy(effect, evidence, effect.path()))
+        .map(evidence -> Actions.copy(effect, evidence, effect.path(), fails(effect, evidence)))
         .orElse(effect);
+  }
+
+  /** The pipeline can show that a handler does not end the failure, or that a guard avoids it. */
+  private static boolean fails(Effect effect, List<IdempotencyEvidence> shown) {
+    return shown.stream().anyMatch(each -> each.kind() == IdempotencyEvidence.Kind.FUTILE_HANDLER)
+        || (effect.failsOnRetry()
+            && shown.stream()
+                .filter(IdempotencyEvidence::accepted)
+                .allMatch(guard -> guard.site().equals(effect.site())));
   }
 
   private static boolean endsWith(List<CallStep> path, List<CallStep> end) {

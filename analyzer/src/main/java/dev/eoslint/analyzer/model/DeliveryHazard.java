@@ -503,6 +503,14 @@ public sealed interface DeliveryHazard {
   record UnnamedManager(Site site, Optional<Site> write) implements DeliveryHazard {}
 
   /**
+   * No transaction manager has the name that the repositories of Spring Data ask for.
+   *
+   * @param site the bean that takes the place of Spring Boot's manager
+   */
+  @Internal
+  record MisnamedManager(Site site, String name) implements DeliveryHazard {}
+
+  /**
    * A transactional template sends while no transaction is open, and so throws.
    *
    * @param entry the container factory or entry point that opens no transaction

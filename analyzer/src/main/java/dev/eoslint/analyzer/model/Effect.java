@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.model;
 
-import dev.eoslint.analyzer.model.IdempotencyEvidence.Kind;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,6 +16,8 @@ import java.util.Optional;
  * @param basis what {@code repetition} rests on
  * @param declarableType the type under which the {@code effects} setting can describe the call;
  *     empty if it is not known, or is a general client whose arguments decide what it does
+ * @param failsOnRetry whether a repetition violates a unique key, and nothing in view turns that
+ *     into a success
  */
 public record Effect(
     Site site,
@@ -27,13 +28,38 @@ public record Effect(
     List<IdempotencyEvidence> evidence,
     List<CallStep> path,
     Basis basis,
-    Optional<String> declarableType)
+    Optional<String> declarableType,
+    boolean failsOnRetry)
     implements Action {
 
   /** Copies the lists. */
   public Effect {
     evidence = List.copyOf(evidence);
     path = List.copyOf(path);
+  }
+
+  /** Creates an effect that fails on a retry only if it is an insert without any guard. */
+  public Effect(
+      Site site,
+      EffectKind kind,
+      String call,
+      Repetition repetition,
+      String reason,
+      List<IdempotencyEvidence> evidence,
+      List<CallStep> path,
+      Basis basis,
+      Optional<String> declarableType) {
+    this(
+        site,
+        kind,
+        call,
+        repetition,
+        reason,
+        evidence,
+        path,
+        basis,
+        declarableType,
+        repetition == Repetition.ADDS_OR_FAILS && evidence.isEmpty());
   }
 
   /** Creates an effect that is judged by its code alone. */
@@ -52,26 +78,6 @@ public record Effect(
   public boolean isUnguarded() {
     return repetition == Repetition.ADDS_ANOTHER_EFFECT
         && evidence.stream().noneMatch(IdempotencyEvidence::accepted);
-  }
-
-  /**
-   * Returns whether a repetition violates a unique key, and nothing in view turns that into a
-   * success.
-   */
-  public boolean failsOnRetry() {
-    List<IdempotencyEvidence> guards =
-        evidence.stream().filter(each -> each.kind() != Kind.BLOCKED_WORK).toList();
-    boolean rejects =
-        repetition == Repetition.ADDS_OR_FAILS
-            ? guards.stream().allMatch(each -> each.kind() == Kind.REJECTING_INSERT)
-            : guards.stream().anyMatch(each -> each.kind() == Kind.UNIQUE_COLUMN);
-    return rejects
-        && guards.stream()
-            .allMatch(
-                each ->
-                    each.site().equals(site)
-                        && each.kind() != Kind.CAUGHT_VIOLATION
-                        && each.kind() != Kind.DECLARED);
   }
 
   /**
@@ -127,6 +133,8 @@ public record Effect(
     /** Nothing shows that the call both leaves the process and adds something. */
     UNKNOWN_EFFECT,
     /** A duplicate check whose code is not followed may stop a retry. */
-    UNKNOWN_GUARD
+    UNKNOWN_GUARD,
+    /** The write fails unless its row exists, and nothing shows that it does. */
+    UNKNOWN_ROW
   }
 }

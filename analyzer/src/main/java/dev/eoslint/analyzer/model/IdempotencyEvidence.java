@@ -62,6 +62,10 @@ public record IdempotencyEvidence(
      */
     BLOCKED_WORK,
     /** Never accepted: no simulated redelivery was stopped by the duplicate check at the site. */
-    UNCONFIRMED_CHECK
+    UNCONFIRMED_CHECK,
+    /** Never accepted: a retry fails on a unique key in spite of the handler at the site. */
+    FUTILE_HANDLER,
+    /** Never accepted: the write only updates, and the lookup at the site has found no row. */
+    MISSING_ROW
   }
 }

@@ -48,7 +48,12 @@ public final class TransactionManagerMismatch implements Rule {
                                 ambiguous(method.site())
                                     .withCause(moduleAt(method.site(), application))));
     return Stream.concat(
-            unnamed, SendProblems.stray(application, DeliveryHazard.StraySend.Reason.OTHER_FACTORY))
+            Stream.concat(
+                unnamed,
+                application
+                    .hazards(DeliveryHazard.MisnamedManager.class)
+                    .map(TransactionManagerMismatch::misnamed)),
+            SendProblems.stray(application, DeliveryHazard.StraySend.Reason.OTHER_FACTORY))
         .toList();
   }
 
@@ -80,5 +85,16 @@ public final class TransactionManagerMismatch implements Rule {
         .withWhy("Neither is primary, so each call throws NoUniqueBeanDefinitionException.")
         .withFix(
             "Mark the database's manager @Primary, or name its bean in each annotation, as in Spring's @Transactional(\"transactionManager\").");
+  }
+
+  private static Problem misnamed(DeliveryHazard.MisnamedManager bean) {
+    return Problem.at(
+            bean.site(),
+            "Spring Data's repositories need a bean 'transactionManager', but the manager is named '%s'."
+                .formatted(bean.name()))
+        .withWhy("The service starts, and each save throws NoSuchBeanDefinitionException.")
+        .withFix(
+            "Give the bean both names: @Bean({\"%s\", \"transactionManager\"})."
+                .formatted(bean.name()));
   }
 }

@@ -26,7 +26,10 @@ enum EffectFixes {
       "operation",
       "Use an id that is unique per operation and the same in each retry, such as a business key or an id from the caller.");
 
-  static final String OF_REJECTED_INSERT =
+  private static final String OF_GUARDED_UPSERT =
+      " In MongoDB, keep any condition beside the key out of an upsert: first create the document with setOnInsert, then update it under the condition.";
+
+  private static final String OF_REJECTED_INSERT =
       "Look the row up by that key and insert it only if it is missing, or use an upsert. Keep any Kafka send outside that check. Skip the writes that commit together with the insert too, and make all others safe to repeat, since a retry now reaches them.";
 
   private static final String KEEP_SENDING =
@@ -111,13 +114,14 @@ enum EffectFixes {
       case SEARCH, OBJECT ->
           "Store it under %s, so that a retry overwrites it.".formatted(id) + choice;
       case SQL ->
-          "In one transaction of the database (a Kafka transaction does not count), insert %s into a table with a unique key, and write only if the id is new."
+          "In one transaction of the database (a Kafka transaction does not count), insert %s into a table with a unique key, and write only if the id is new. The count of ON CONFLICT DO NOTHING or INSERT IGNORE shows that; the count of an upsert does not."
                   .formatted(id)
               + choice
               + KEEP_SENDING;
       case NOSQL ->
           "Store %s in the same write, as the document id or with a condition that it is not there yet."
                   .formatted(id)
+              + forMongo(effect)
               + choice
               + KEEP_SENDING;
       case KEY_VALUE_STORE ->
@@ -147,6 +151,14 @@ enum EffectFixes {
           "Pass an idempotency key if the receiver supports one. Otherwise make this the last call before the record is stored as processed, which makes duplicates rare.";
       default -> of(effect);
     };
+  }
+
+  static String ofRejectedInsert(Effect insert) {
+    return OF_REJECTED_INSERT + (insert.kind() == EffectKind.NOSQL ? forMongo(insert) : "");
+  }
+
+  private static String forMongo(Effect write) {
+    return write.call().contains("Mongo") ? OF_GUARDED_UPSERT : "";
   }
 
   String ofPlainInsert() {

@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.model.IdempotencyEvidence.Kind;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Severity;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Decides what is said of an effect in a Kafka transaction, and how severely. Poll loops, listeners
@@ -22,6 +23,8 @@ public record TransactionalEffects(RepeatedEffects wording) {
   Optional<Problem> problem(Effect effect, EffectFixes fixes) {
     if (effect.repetition() == Effect.Repetition.READS_ONLY) {
       return Optional.empty();
+    } else if (effect.basis() == Basis.UNKNOWN_ROW) {
+      return Optional.of(updateOnly(effect));
     }
     Optional<Problem> problem =
         effect.evidence().stream().anyMatch(IdempotencyEvidence::accepted)
@@ -44,7 +47,13 @@ public record TransactionalEffects(RepeatedEffects wording) {
           adds
               ? problem.withEvidence(EvidenceClass.UNKNOWN_CALL)
               : problem.withSeverity(Severity.INFO);
-      case CODE, SCHEMA_WITHOUT_KEY, UNKNOWN_SCHEMA, UNKNOWN_ID, UNKNOWN_CONTENT, UNKNOWN_CODE ->
+      case CODE,
+          SCHEMA_WITHOUT_KEY,
+          UNKNOWN_SCHEMA,
+          UNKNOWN_ID,
+          UNKNOWN_CONTENT,
+          UNKNOWN_CODE,
+          UNKNOWN_ROW ->
           problem;
     };
   }
@@ -69,25 +78,45 @@ public record TransactionalEffects(RepeatedEffects wording) {
    */
   private Problem rejectedRetry(Effect insert) {
     String why = wording.cause() + ", so each retry violates the unique key";
+    Optional<IdempotencyEvidence> handler = first(Kind.FUTILE_HANDLER, insert);
+    Optional<IdempotencyEvidence> lost = first(Kind.BLOCKED_WORK, insert);
     Problem problem =
         Problem.at(
                 insert.site(),
                 wording.message(RepeatedEffects.subject(insert), insert, "fails on a retry"))
-            .withFix(EffectFixes.OF_REJECTED_INSERT)
-            .withPath(insert.path());
-    return insert.evidence().stream()
-        .filter(each -> each.kind() == Kind.BLOCKED_WORK)
-        .findFirst()
-        .map(
-            lost ->
-                problem
-                    .withWhy("%s, and %s.".formatted(why, lost.description()))
-                    .withRelated(lost.site(), lost.description()))
-        .orElseGet(
-            () ->
-                problem
-                    .withWhy(why + " and ends in the error handler.")
-                    .withSeverity(Severity.INFO));
+            .withWhy(
+                why
+                    + lost.map(work -> ", and " + work.description() + ".")
+                        .orElse(" and ends in the error handler.")
+                    + handler
+                        .map(it -> " " + RepeatedEffects.capitalised(it.description()) + ".")
+                        .orElse(""))
+            .withFix(EffectFixes.ofRejectedInsert(insert));
+    return RepeatedEffects.explained(
+        lost.isPresent() ? problem : problem.withSeverity(Severity.INFO),
+        insert,
+        Stream.concat(lost.stream(), handler.stream()).toList());
+  }
+
+  /** Other code may have made the row, so only a lookup that has missed it makes this a warning. */
+  private Problem updateOnly(Effect save) {
+    Optional<IdempotencyEvidence> missed = first(Kind.MISSING_ROW, save);
+    Problem problem =
+        Problem.at(
+                save.site(),
+                wording.message(RepeatedEffects.subject(save), save, "cannot insert its row"))
+            .withWhy(
+                "Spring Data JDBC and R2DBC only update an object that has an id, so no attempt stores it while the row is missing.")
+            .withFix(
+                "Look the row up, and if it is missing, use insert() of JdbcAggregateTemplate or R2dbcEntityTemplate. Keep any Kafka send outside that check.");
+    return RepeatedEffects.explained(
+        missed.isPresent() ? problem : problem.withSeverity(Severity.INFO),
+        save,
+        missed.stream().toList());
+  }
+
+  private static Optional<IdempotencyEvidence> first(Kind kind, Effect effect) {
+    return effect.evidence().stream().filter(each -> each.kind() == kind).findFirst();
   }
 
   private Optional<Problem> pastCheck(Effect effect, Kind flaw, String fault, EffectFixes fixes) {
@@ -140,7 +169,7 @@ public record TransactionalEffects(RepeatedEffects wording) {
   private static Optional<String> assumption(Basis basis) {
     return Optional.ofNullable(
         switch (basis) {
-          case CODE, SCHEMA_WITHOUT_KEY -> null;
+          case CODE, SCHEMA_WITHOUT_KEY, UNKNOWN_ROW -> null;
           case UNKNOWN_SCHEMA ->
               "This assumes that no unique key stops a second row: the sources declare none.";
           case UNKNOWN_ID ->

@@ -42,7 +42,13 @@ final class AgreementTest {
       return;
     }
     assertThat(idiom.text("advised")).as("the advice for the harmful %s", idiom).isEmpty();
-    assertThat(warnings).as("the warnings on the harmful %s", idiom).isNotEmpty();
+    if (idiom.text("unchecked").isEmpty()) {
+      assertThat(warnings).as("the warnings on the harmful %s", idiom).isNotEmpty();
+    } else {
+      assertThat(result.unfolded())
+          .as("the infos on the harmful %s", idiom)
+          .anyMatch(finding -> finding.rule().equals("external-effect-in-transaction"));
+    }
     assertThat(result.guarantees().map().pipelines())
         .extracting(pipeline -> pipeline.verdict().guarantee().name())
         .as("the verdict on the harmful %s", idiom)

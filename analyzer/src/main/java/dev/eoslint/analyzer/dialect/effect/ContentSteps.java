@@ -32,6 +32,11 @@ record ContentSteps(CallObjects objects, Draft draft) {
       case FIELD -> new FieldUses(draft).select(first.flatMap(AbstractValue::text));
       case MATCHES -> uses(FieldUses.Use.MATCHED, first);
       case COMPARES -> uses(FieldUses.Use.COMPARED, first);
+      case INCLUDES -> uses(FieldUses.Use.INCLUDED, first);
+      case EXCLUDES -> uses(FieldUses.Use.EXCLUDED, first);
+      case COLLECTS ->
+          DocumentUpdates.collects(
+              objects.invocation().arguments(), draft, objects.invocation().state());
       case SETS -> uses(FieldUses.Use.SET, first);
       case COUNTS -> uses(FieldUses.Use.COUNTED, first);
       case ITEM -> first.ifPresent(item -> StoredItems.note(item, objects, draft));
@@ -122,7 +127,8 @@ record ContentSteps(CallObjects objects, Draft draft) {
                     text,
                     value.orElseGet(AbstractValue::opaque),
                     value.flatMap(objects::draftOf),
-                    draft),
+                    draft,
+                    objects.invocation().state()),
             draft::markUnseen);
   }
 

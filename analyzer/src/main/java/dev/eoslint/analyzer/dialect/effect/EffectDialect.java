@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.dialect.effect;
 
 import dev.eoslint.analyzer.dialect.effect.call.EffectPlacement;
 import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
+import dev.eoslint.analyzer.dialect.effect.call.StoreSetup;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
 import dev.eoslint.analyzer.dialect.effect.guard.StoreLog;
 import dev.eoslint.analyzer.dialect.effect.guard.StoredReads;
@@ -59,6 +60,7 @@ public final class EffectDialect implements Dialect {
             new ReactiveSemantics(effects),
             effects,
             keys,
+            new StoreSetup(module),
             reporter,
             new GeneratedValues(),
             new PartitionValues(),

@@ -2,8 +2,10 @@ package dev.eoslint.analyzer.dialect.effect;
 
 import dev.eoslint.analyzer.dialect.effect.call.CallObjects;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
+import dev.eoslint.analyzer.dialect.effect.call.StoreClient;
 import dev.eoslint.analyzer.dialect.effect.guard.DuplicateKeys;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
+import dev.eoslint.analyzer.dialect.effect.idempotency.SecondRun;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteOperation;
 import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
@@ -40,9 +42,7 @@ record StoreWrites(Invocation call, Draft draft) {
         ? WriteDescription.unknown(
                 draft.condition().isPresent() ? Basis.CODE : Basis.UNKNOWN_CONTENT)
             .carrying(draft.keys(call))
-        : draft
-            .protecting(WriteDescription.add(harm), call)
-            .guardedBy(DuplicateKeys.evidence(call));
+        : draft.protecting(WriteDescription.add(harm), call).meeting(conflict());
   }
 
   /**
@@ -71,7 +71,7 @@ record StoreWrites(Invocation call, Draft draft) {
     return draft.name().filter(IdempotencyNames::isInbox).isPresent()
         ? WriteDescription.of(WriteOperation.INSERT)
             .basedOn(DuplicateKeys.areCaught(call) ? Basis.CODE : Basis.UNKNOWN_SCHEMA)
-        : WriteDescription.of(operation, harm).guardedBy(DuplicateKeys.evidence(call));
+        : WriteDescription.of(operation, harm).meeting(conflict());
   }
 
   /** A loop that takes elements while there are any leaves nothing for a retry. */
@@ -125,7 +125,11 @@ record StoreWrites(Invocation call, Draft draft) {
     return WriteDescription.of(rejections.isPresent() ? WriteOperation.INSERT : operation)
         .under(WriteDescription.Key.named(key))
         .carrying(draft.keys(call))
-        .guardedBy(DuplicateKeys.evidence(call));
+        .meeting(conflict());
+  }
+
+  private SecondRun.Conflict conflict() {
+    return StoreClient.ofDocuments(call).conflict(SecondRun.OtherKey.UNSEEN, call);
   }
 
   /** An asynchronous client hands its failure to a future or a listener, which is not followed. */

@@ -34,6 +34,7 @@ final class KafkaManagers {
   private final ModuleContext module;
   private final Deferred<Boolean> usesJpa = new Deferred<>(this::findJpa);
   private final Deferred<Manager> byDefault = new Deferred<>(this::findDefault);
+  private final Deferred<Optional<SpringBeans.Bean>> misnamed = new Deferred<>(this::findMisnamed);
 
   /** The kind of manager that a method gets. */
   enum Manager {
@@ -82,6 +83,35 @@ final class KafkaManagers {
                   case "transactionManager" -> Manager.DATABASE;
                   default -> Manager.UNKNOWN;
                 });
+  }
+
+  /** Returns the database's manager if the repositories of Spring Data cannot find it. */
+  Optional<SpringBeans.Bean> misnamed() {
+    return misnamed.get();
+  }
+
+  /** They ask for "transactionManager", and Spring Boot creates none beside a declared manager. */
+  private Optional<SpringBeans.Bean> findMisnamed() {
+    return declared().stream()
+        .filter(
+            bean ->
+                kindOf(bean) == Manager.DATABASE && !ConditionalBeans.isConditional(bean.method()))
+        .filter(
+            bean ->
+                bean.method().declaration().annotations().stream()
+                    .noneMatch(each -> each.simpleName().equals("Qualifier")))
+        .findFirst()
+        .filter(
+            any ->
+                beans.named("transactionManager").isEmpty()
+                    && !beans.mentions(
+                        "transactionManagerRef", "enableDefaultTransactions", "ImportResource")
+                    && (beans.mentions("JpaRepository")
+                        || (beans.mentions("CrudRepository", "ListCrudRepository")
+                            && (usesJpa.get()
+                                || module
+                                    .project()
+                                    .usesPackage("org.springframework.data.relational")))));
   }
 
   private Manager findDefault() {

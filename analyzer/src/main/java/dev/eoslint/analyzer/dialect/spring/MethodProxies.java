@@ -128,6 +128,12 @@ final class MethodProxies implements FrameworkModel {
                 .boundary()
                 .filter(outer -> outer.kind() != TransactionBoundary.Kind.SUSPENDED)
                 .isPresent();
+    managers
+        .misnamed()
+        .ifPresent(
+            bean ->
+                facts.addHazard(
+                    new DeliveryHazard.MisnamedManager(bean.site(), bean.names().get(0))));
     Optional<AnnotationValue> name = ProxyAnnotations.managerName(annotation);
     Optional<Frame.EnclosingScope> database =
         joins

@@ -45,11 +45,18 @@ record ProxyAdvice(KafkaManagers managers, Databases databases, Transactionals t
                         ? new AroundAdvice.BeforeCommit(listener.site())
                         : new AroundAdvice.AfterCommit(listener.site(), /* logsFailure= */ true)));
     async.ifPresent(annotation -> found.add(new AroundAdvice.Async(annotation.site())));
-    transactional.ifPresent(
-        annotation ->
-            resources(annotation)
-                .forEach(resource -> transaction(annotation, resource).ifPresent(found::add)));
+    found.addAll(transactions(method, frame));
     return found;
+  }
+
+  @Override
+  public List<AroundAdvice> transactions(MethodSymbol method, Frame frame) {
+    return transactionals.on(method).filter(any -> isIntercepted(method, frame)).stream()
+        .flatMap(
+            annotation ->
+                resources(annotation).stream()
+                    .flatMap(resource -> transaction(annotation, resource).stream()))
+        .toList();
   }
 
   /** Quarkus and Micronaut generate subclasses, which see calls on {@code this} too. */

@@ -2,8 +2,9 @@ package dev.eoslint.analyzer.pipeline.evidence;
 
 import dev.eoslint.analyzer.checker.program.Container;
 import dev.eoslint.analyzer.dialect.effect.guard.UnitOfWork;
-import dev.eoslint.analyzer.engine.query.CallStack;
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteJudge;
 import dev.eoslint.analyzer.facts.CallMeanings.Place;
+import dev.eoslint.analyzer.facts.CallMeanings.UncheckedInsert;
 import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.facts.FlowFacts;
 import dev.eoslint.analyzer.model.Effect;
@@ -14,8 +15,8 @@ import dev.eoslint.analyzer.pipeline.program.Accesses;
 import dev.eoslint.analyzer.pipeline.program.FlowCode;
 import dev.eoslint.analyzer.pipeline.search.Search;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Finds the work that is lost when the row of an aborted attempt stays, and each retry fails on its
@@ -23,37 +24,38 @@ import java.util.function.Predicate;
  */
 record BlockedRetries(FlowCode code, Search search) {
 
-  private static final Set<String> SUPERTYPES_OF_VIOLATION =
-      Set.of("Throwable", "Exception", "RuntimeException", "DataAccessException", "SQLException");
-
-  void addTo(FlowFacts flows) {
-    code.events(event -> blocksRetry(event, flows))
-        .forEach(
-            insert ->
-                lostWork(insert)
-                    .ifPresent(work -> flows.guards(insert.site(), insert.frame().path(), work)));
+  /** Adds what is lost to {@code effect}, if a retry gets to it and fails there. */
+  void addTo(Effect effect, Event event, FlowFacts flows) {
+    UncheckedInsert insert =
+        code.trace()
+            .meanings()
+            .uncheckedInsertAt(Place.of(event.site(), event.frame()))
+            .orElse(null);
+    if (insert == null || effect.basis() == Basis.UNKNOWN_GUARD || !runsAgain(effect, event)) {
+      return;
+    }
+    ViolationPath path = new ViolationPath(code, event, insert.rejection());
+    if (path.failsRecord() && (effect.failsOnRetry() || path.futileHandler().isPresent())) {
+      // An abort discards the sends before the insert too.
+      Optional<IdempotencyEvidence> lost =
+          first(Event::isSend, "the Kafka send is never committed")
+              .or(() -> insert.marksEvent() ? Optional.empty() : otherWork(event));
+      Stream.concat(path.futileHandler().stream(), lost.stream())
+          .forEach(found -> flows.guards(event.site(), event.frame().path(), found));
+    }
   }
 
-  private boolean blocksRetry(Event event, FlowFacts flows) {
-    return event.what() instanceof Event.Judged
-        && code.trace().meanings().isUncheckedInsert(Place.of(event.site(), event.frame()))
-        && !recovers(event)
-        && Accesses.effectOf(event)
-            .map(flows::withGuard)
-            .filter(effect -> effect.basis() == Basis.CODE && effect.failsOnRetry())
-            .isPresent();
+  private boolean runsAgain(Effect effect, Event event) {
+    return effect.failsOnRetry()
+        || (effect.repetition() != Effect.Repetition.UNDECIDED
+            && WriteJudge.runsAgain(effect.site(), effect.evidence())
+            && search.guardOf(event).filter(check -> !check.equals(effect.site())).isEmpty());
   }
 
-  /**
-   * An abort discards the sends before the insert too. A batch can come again with further records.
-   */
-  private Optional<IdempotencyEvidence> lostWork(Event insert) {
-    return first(Event::isSend, "the Kafka send is never committed")
-        .or(
-            () ->
-                first(
-                    write -> commitsLater(write, insert),
-                    "a later write that had failed is never made"))
+  /** A batch can come again with further records. */
+  private Optional<IdempotencyEvidence> otherWork(Event insert) {
+    return first(
+            write -> commitsLater(write, insert), "a later write that had failed is never made")
         .or(
             () ->
                 search
@@ -63,13 +65,6 @@ record BlockedRetries(FlowCode code, Search search) {
                     .map(
                         batch ->
                             blocked(batch.site(), "the other records of the batch fail with it")));
-  }
-
-  private static boolean recovers(Event insert) {
-    return CallStack.around(insert.site(), insert.frame()).stream()
-        .flatMap(CallStack.Enclosing::recoveringHandlers)
-        .flatMap(handler -> handler.types().stream())
-        .anyMatch(caught -> SUPERTYPES_OF_VIOLATION.contains(caught.simpleName()));
   }
 
   private static boolean commitsLater(Event write, Event insert) {

@@ -49,11 +49,8 @@ public record Effects(FlowCode code, Search search, FlowFacts flows) {
                       query.site(),
                       "'%s' only reads, as its name or URL suggests.".formatted(query.call())));
     }
-    if (code.isTransactional() && !code.onlyProduces()) {
-      new BlockedRetries(code, search).addTo(flows);
-      if (search.pipeline().isPresent()) {
-        new UnconfirmedChecks(code, search).addTo(flows);
-      }
+    if (code.isTransactional() && !code.onlyProduces() && search.pipeline().isPresent()) {
+      new UnconfirmedChecks(code, search).addTo(flows);
     }
   }
 
@@ -91,7 +88,10 @@ public record Effects(FlowCode code, Search search, FlowFacts flows) {
                       new IdempotencyEvidence(
                           check,
                           "what is stored with a finished record keeps it from running again",
-                          true)));
+                          true,
+                          check.equals(effect.site()) && effect.failsOnRetry()
+                              ? IdempotencyEvidence.Kind.REJECTING_INSERT
+                              : IdempotencyEvidence.Kind.OTHER)));
     }
 
     afterOffsets(event)
@@ -103,12 +103,16 @@ public record Effects(FlowCode code, Search search, FlowFacts flows) {
                     new IdempotencyEvidence(
                         callback, "it runs only after the Kafka transaction has committed", true)));
 
+    if (code.isTransactional() && !code.onlyProduces()) {
+      new BlockedRetries(code, search).addTo(flows.withGuard(effect), event, flows);
+    }
     Effect guarded = flows.withGuard(effect);
     Grounds found =
         search
             .grounds()
             .of(event)
             .and(blocksRetry(guarded, event, flow))
+            .and(needsRow(guarded))
             .and(races(guarded, event))
             .and(readOnly(guarded, event));
     flow.affects(guarded, found.and(new GuardAssumptions(code, guarded, event).given(found)));
@@ -140,6 +144,17 @@ public record Effects(FlowCode code, Search search, FlowFacts flows) {
             "'%s' joins a transaction that has already committed, so the change may never be stored."
                 .formatted(effect.call()),
             "Write before the commit, or in a method with Propagation.REQUIRES_NEW.")
+        : Grounds.NONE;
+  }
+
+  private static Grounds needsRow(Effect effect) {
+    return effect.basis() == Basis.UNKNOWN_ROW
+        ? Grounds.open(
+            Doubt.LOSS,
+            effect.site(),
+            "'%s' only updates an object that has an id, and no row is seen to have it."
+                .formatted(effect.call()),
+            "Insert a new row with the template's insert().")
         : Grounds.NONE;
   }
 
@@ -197,7 +212,8 @@ public record Effects(FlowCode code, Search search, FlowFacts flows) {
   /** The row of an aborted attempt stays, and its key stops each retry before the sends commit. */
   private Grounds blocksRetry(Effect effect, Event event, FlowFact flow) {
     boolean blocks =
-        Accesses.failsInRetry(effect)
+        effect.failsOnRetry()
+            && !effect.evidence().isEmpty()
             && !flow.outputs().isEmpty()
             && !code.onlyProduces()
             && isInKafkaTransaction(event);

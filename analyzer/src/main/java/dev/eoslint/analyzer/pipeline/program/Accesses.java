@@ -195,18 +195,6 @@ public final class Accesses {
         : Repetition.UNDECIDED;
   }
 
-  /** Returns whether only the failure of the call itself, which nothing catches, guards it. */
-  public static boolean failsInRetry(Effect effect) {
-    return effect.repetition() == Effect.Repetition.ADDS_OR_FAILS
-        && !effect.evidence().isEmpty()
-        && effect.evidence().stream()
-            .allMatch(
-                each ->
-                    each.site().equals(effect.site())
-                        && each.kind() != IdempotencyEvidence.Kind.CAUGHT_VIOLATION
-                        && each.kind() != IdempotencyEvidence.Kind.DECLARED);
-  }
-
   private static boolean expectsViolation(Effect effect) {
     return effect.repetition() != Effect.Repetition.SAME_END_STATE
         && effect.evidence().stream()

@@ -61,7 +61,7 @@ public final class FlowCode {
     return trace;
   }
 
-  List<Adviser> advisers() {
+  public List<Adviser> advisers() {
     return unit.advisers();
   }
 

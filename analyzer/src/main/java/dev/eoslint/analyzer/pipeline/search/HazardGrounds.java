@@ -4,12 +4,14 @@ import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.facts.FlowFact;
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
+import dev.eoslint.analyzer.model.FailureDomain;
 import dev.eoslint.analyzer.model.FailureHandler;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Grounds.Doubt;
 import dev.eoslint.analyzer.model.Grounds.Harm;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.gap.SecondaryGaps;
+import dev.eoslint.analyzer.pipeline.program.Accesses;
 import dev.eoslint.analyzer.pipeline.program.FlowCode;
 import java.util.List;
 import java.util.Optional;
@@ -104,6 +106,14 @@ public record HazardGrounds(List<DeliveryHazard> all) {
             .anyMatch(method -> method.owner().declaration().site().contains(site))) {
       return neverWorks(
           site, "The transaction manager of this method is ambiguous, so the call throws.");
+    } else if (hazard instanceof DeliveryHazard.MisnamedManager
+        && code.has(
+            event ->
+                Accesses.effectOf(event)
+                    .filter(effect -> effect.kind().domain() == FailureDomain.RELATIONAL_DATABASE)
+                    .isPresent())) {
+      return neverWorks(
+          site, "Repositories do not find this transaction manager, so their calls throw.");
     }
     return Grounds.NONE;
   }

@@ -72,6 +72,10 @@ public final class CallOutcome {
         () -> AbstractValue.derivedFrom(Sources.ofAll(operands, invocation.state())));
   }
 
+  boolean isWaiting() {
+    return waits;
+  }
+
   public boolean waitsAsCheck() {
     return waits && isCheck();
   }

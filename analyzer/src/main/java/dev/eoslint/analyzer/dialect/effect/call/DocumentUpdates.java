@@ -1,18 +1,20 @@
 package dev.eoslint.analyzer.dialect.effect.call;
 
 import dev.eoslint.analyzer.dialect.effect.call.FieldUses.Use;
-import dev.eoslint.analyzer.dialect.effect.guard.DuplicateKeys;
 import dev.eoslint.analyzer.dialect.effect.guard.StoredReads;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
+import dev.eoslint.analyzer.dialect.effect.idempotency.SecondRun;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteOperation;
 import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
 import dev.eoslint.analyzer.dialect.spi.TextParser;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.Effect.Basis;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +37,8 @@ public final class DocumentUpdates {
   private static final Set<String> SETTING = ApiTables.names("mongodb-setting-operators");
   private static final Set<String> COMPARING =
       Set.of("$ne", "$nin", "$lt", "$lte", "$gt", "$gte", "$exists", "$not");
+  private static final Map<String, Use> OPERANDS =
+      Map.of("$lte", Use.INCLUDED, "$gte", Use.INCLUDED, "$ne", Use.EXCLUDED);
   private static final Set<String> COMBINING = Set.of("$and", "$or", "$nor", "$expr");
   private static final Set<String> IDENTIFIERS = Set.of("_id", "id");
   private static final String OF_ENCLOSING_ENTRY = "";
@@ -43,7 +47,8 @@ public final class DocumentUpdates {
   private DocumentUpdates() {}
 
   /** Notes an entry of a document, which may be an update, a filter or the stored object. */
-  public static void entry(String name, AbstractValue value, Optional<Draft> nested, Draft draft) {
+  public static void entry(
+      String name, AbstractValue value, Optional<Draft> nested, Draft draft, State state) {
     FieldUses uses = new FieldUses(draft);
     Optional<Use> change = changeBy(name);
     if (change.isPresent()) {
@@ -52,8 +57,13 @@ public final class DocumentUpdates {
           .map(fields -> new FieldUses(fields).of(Use.MATCHED))
           .orElse(Map.of(FieldUses.UNKNOWN, value))
           .forEach((field, given) -> note(field, change.get(), given, uses));
+      if (name.equals("$addToSet")) {
+        nested.ifPresent(
+            fields -> collects(new FieldUses(fields).of(Use.MATCHED).values(), draft, state));
+      }
     } else if (COMPARING.contains(name)) {
       note(OF_ENCLOSING_ENTRY, Use.COMPARED, value, uses);
+      Optional.ofNullable(OPERANDS.get(name)).ifPresent(use -> uses.note(use, value));
     } else if (COMBINING.contains(name)) {
       note(FieldUses.UNKNOWN, Use.COMPARED, value, uses);
     } else if (IDENTIFIERS.contains(name)) {
@@ -62,8 +72,23 @@ public final class DocumentUpdates {
       note(name, Use.MATCHED, value, uses);
       if (nested.filter(test -> !new FieldUses(test).of(Use.COMPARED).isEmpty()).isPresent()) {
         uses.note(Use.COMPARED, value);
+        for (Use use : List.of(Use.INCLUDED, Use.EXCLUDED)) {
+          new FieldUses(nested.get()).of(use).values().forEach(operand -> uses.note(use, operand));
+        }
       }
     }
+  }
+
+  /** Notes that an update adds {@code elements} to a set, which only drops equal ones. */
+  public static void collects(Collection<AbstractValue> elements, Draft draft, State state) {
+    elements.stream()
+        .flatMap(element -> ValueOrigins.ofContent(element, state).generator().stream())
+        .findFirst()
+        .ifPresent(
+            generator ->
+                draft.accumulates(
+                    "a retry adds another element because '%s' generates its value"
+                        .formatted(generator)));
   }
 
   /** Notes the entries of a filter or update that is written as JSON. */
@@ -115,10 +140,19 @@ public final class DocumentUpdates {
     FieldUses tested = new FieldUses(filter);
     FieldUses changed = new FieldUses(update);
     Optional<String> rewritten = StoredReads.writtenBack(changed.of(Use.SET), call);
-    if (update.accumulation().isEmpty() && rewritten.isEmpty()) {
+    boolean overwrites = update.accumulation().isEmpty() && rewritten.isEmpty();
+    Optional<String> guard =
+        guard(tested, changed.of(Use.SET), changed.of(Use.COUNTED).keySet(), call.state());
+    StoreClient client = StoreClient.ofDocuments(call);
+    // Only DynamoDB throws if a condition does not hold. MongoDB matches nothing.
+    boolean mongo = client == StoreClient.MONGODB;
+    if (upserts
+        && mongo
+        && guard.filter(field -> !overwrites || isCondition(field, tested)).isPresent()) {
+      return insertInstead(guard.get(), filter, call);
+    } else if (overwrites) {
       return overwriting(filter, upserts, call);
     }
-    Optional<String> guard = guard(tested, changed);
     return guard.isEmpty() && mayGuard(tested, changed)
         ? WriteDescription.unknown(Basis.SEEMS_REPEATABLE)
         : update
@@ -126,18 +160,58 @@ public final class DocumentUpdates {
             .map(WriteDescription::add)
             .orElseGet(() -> WriteDescription.set().rewriting(rewritten))
             .guardedBy(guard.map(field -> WriteDescription.conditionOn(field, call.site())))
-            .guardedBy(DuplicateKeys.evidence(call));
+            .meeting(
+                client.conflict(mongo ? SecondRun.OtherKey.NONE : SecondRun.OtherKey.UNSEEN, call));
+  }
+
+  /** A version that the filter takes from the event can be a part of the key that is set again. */
+  private static boolean isCondition(String field, FieldUses tested) {
+    return tested.of(Use.COMPARED).containsKey(field)
+        || tested.of(Use.MATCHED).getOrDefault(field, AbstractValue.opaque()).text().isPresent();
+  }
+
+  /** An upsert that has made its own filter false finds no document in a retry, and inserts one. */
+  private static WriteDescription insertInstead(String guard, Draft filter, Invocation call) {
+    Map<String, AbstractValue> matched = new FieldUses(filter).of(Use.MATCHED);
+    WriteDescription insert =
+        WriteDescription.of(
+                WriteOperation.INSERT,
+                "a retry no longer meets the condition on '%s', so the upsert inserts a second document or fails on a unique index"
+                    .formatted(guard))
+            .meeting(StoreClient.MONGODB.conflict(SecondRun.OtherKey.UNSEEN, call));
+    return filter
+        .identity()
+        .or(
+            () ->
+                matched.keySet().stream()
+                    .filter(IDENTIFIERS::contains)
+                    .findFirst()
+                    .map(matched::get))
+        .map(id -> insert.under(WriteDescription.Key.named(ValueOrigins.of(id, call.state()))))
+        .orElse(insert);
   }
 
   /** Describes the replacement of what a filter chooses by a whole document. */
   public static WriteDescription replacement(
       Draft document, Draft filter, boolean upserts, Invocation call) {
-    return overwriting(filter, upserts, call)
-        .rewriting(StoredReads.writtenBack(new FieldUses(document).of(Use.MATCHED), call));
+    Map<String, AbstractValue> fields = new FieldUses(document).of(Use.MATCHED);
+    return guard(new FieldUses(filter), fields, Set.of(), call.state())
+        .filter(field -> upserts && isCondition(field, new FieldUses(filter)))
+        .map(field -> insertInstead(field, filter, call))
+        .orElseGet(
+            () ->
+                overwriting(filter, upserts, call)
+                    .rewriting(StoredReads.writtenBack(fields, call)));
   }
 
   /** The values that the filter of an upsert asks for are the key of what it creates. */
   private static WriteDescription overwriting(Draft filter, boolean upserts, Invocation call) {
+    if (upserts
+        && StoreClient.ofDocuments(call) == StoreClient.MONGODB
+        && new FieldUses(filter).of(Use.COMPARED).containsKey(FieldUses.UNKNOWN)) {
+      // A condition that is not read may be false in a retry.
+      return WriteDescription.unknown(Basis.SEEMS_REPEATABLE);
+    }
     List<AbstractValue> key =
         Stream.concat(
                 filter.identity().stream(), new FieldUses(filter).of(Use.MATCHED).values().stream())
@@ -163,22 +237,43 @@ public final class DocumentUpdates {
   }
 
   /** A bound on a counter is none: {@code stock >= 1} may hold after the decrement as before. */
-  private static Optional<String> guard(FieldUses tested, FieldUses changed) {
-    Map<String, AbstractValue> set = changed.of(Use.SET);
+  private static Optional<String> guard(
+      FieldUses tested, Map<String, AbstractValue> set, Set<String> counted, State state) {
     Set<String> compared = tested.of(Use.COMPARED).keySet();
     Stream<String> ofValues =
         tested.of(Use.MATCHED).entrySet().stream()
             .filter(match -> !compared.contains(match.getKey()))
             .filter(
                 match ->
-                    changed.of(Use.COUNTED).containsKey(match.getKey())
+                    counted.contains(match.getKey())
                         || Optional.ofNullable(set.get(match.getKey()))
                             .filter(after -> differs(match.getKey(), match.getValue(), after))
                             .isPresent())
             .map(Map.Entry::getKey);
-    return Stream.concat(compared.stream().filter(set::containsKey), ofValues)
+    return Stream.concat(
+            set.entrySet().stream()
+                .filter(
+                    field ->
+                        compared.contains(field.getKey())
+                            && !stillPasses(field.getKey(), field.getValue(), tested, state))
+                .map(Map.Entry::getKey),
+            ofValues)
         .filter(field -> !field.equals(FieldUses.UNKNOWN))
         .findFirst();
+  }
+
+  /** A bound from the clock belongs to a lease, which the update moves into the future. */
+  private static boolean stillPasses(
+      String field, AbstractValue after, FieldUses tested, State state) {
+    AbstractValue bound = tested.of(Use.INCLUDED).get(field);
+    AbstractValue excluded = tested.of(Use.EXCLUDED).get(field);
+    return (bound != null
+            && bound.text().equals(after.text())
+            && !ValueOrigins.of(bound, state).changesOnRetry())
+        || (excluded != null
+            && excluded.text().isPresent()
+            && after.text().isPresent()
+            && !excluded.text().equals(after.text()));
   }
 
   /** An upsert often sets the key that it looks for, so unknown values differ only in a state. */

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.dialect.effect.guard.DeclaredInboxes;
 import dev.eoslint.analyzer.dialect.effect.guard.GuardLedger;
 import dev.eoslint.analyzer.dialect.effect.guard.StoreLog;
 import dev.eoslint.analyzer.dialect.effect.guard.Write;
+import dev.eoslint.analyzer.dialect.effect.idempotency.Assurances;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
 import dev.eoslint.analyzer.dialect.effect.idempotency.KafkaTransactions;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
@@ -83,7 +84,7 @@ public final class EffectReporter implements CallObserver {
 
   private Supplier<Effect> verdict(
       EffectKind kind, String call, WriteDescription write, Invocation invocation) {
-    Judgement judged = WriteJudge.judge(inContext(kind, write, invocation));
+    Judgement judged = WriteJudge.judge(write, assurances(kind, invocation));
     reported.add(invocation.site());
     if (judged.untraced()) {
       StoreLog.doubtsKey(invocation);
@@ -111,49 +112,31 @@ public final class EffectReporter implements CallObserver {
           withdrawn && judged.repetition() == Effect.Repetition.ADDS_OR_FAILS
               ? Effect.Repetition.UNDECIDED
               : judged.repetition();
+      List<IdempotencyEvidence> evidence =
+          Stream.concat(judged.evidence().stream(), guards.get().stream()).toList();
       return new Effect(
           site,
           kind,
           call,
           repetition,
           judged.reason(),
-          Stream.concat(judged.evidence().stream(), guards.get().stream()).toList(),
+          evidence,
           path,
           withdrawn ? Basis.CODE : judged.basis(),
-          declarable);
+          declarable,
+          WriteJudge.failsOnRetry(site, repetition, evidence));
     };
   }
 
-  /** Adds what the settings and the annotations of the calling methods say of a write. */
-  private WriteDescription inContext(EffectKind kind, WriteDescription write, Invocation call) {
-    Judgement alone = WriteJudge.judge(write);
-    boolean adds = alone.repetition() == Effect.Repetition.ADDS_ANOTHER_EFFECT;
+  private Assurances assurances(EffectKind kind, Invocation call) {
     List<EffectKind> declared = new Declarations(catalogue.declared(), call).repeatableKinds();
-    List<IdempotencyEvidence> declaration =
-        List.of(
-            new IdempotencyEvidence(
-                call.site(),
-                "the settings declare it safe to repeat",
-                true,
-                IdempotencyEvidence.Kind.DECLARED));
-    if (!adds && !declared.isEmpty()) {
-      return write
-          .basedOn(Basis.CODE)
-          .guardedBy(
-              alone.repetition() == Effect.Repetition.ADDS_OR_FAILS ? declaration : List.of());
-    } else if (declared.stream().anyMatch(each -> each.domain() == kind.domain())) {
-      return write.guardedBy(declaration);
-    } else if (adds
-        && kind.domain() == FailureDomain.RELATIONAL_DATABASE
-        && DeclaredInboxes.inTransactionOf(call.frame()).isPresent()) {
-      return WriteDescription.unknown(Basis.SEEMS_REPEATABLE).guardedBy(alone.evidence());
-    }
-    boolean warns =
-        adds || (alone.basis() != Basis.CODE && alone.basis() != Basis.SEEMS_REPEATABLE);
-    return warns && DeclaredInboxes.surround(call.frame())
-        ? WriteDescription.like(alone.repetition(), alone.reason(), Basis.UNKNOWN_GUARD)
-            .guardedBy(alone.evidence())
-        : write;
+    return new Assurances(
+        call.site(),
+        !declared.isEmpty(),
+        declared.stream().anyMatch(each -> each.domain() == kind.domain()),
+        DeclaredInboxes.surround(call.frame()),
+        kind.domain() == FailureDomain.RELATIONAL_DATABASE
+            && DeclaredInboxes.inTransactionOf(call.frame()).isPresent());
   }
 
   List<DeclaredClient> declaredClients() {

@@ -18,6 +18,10 @@ public record FieldUses(Draft draft) {
     MATCHED,
     /** The filter tests it in another way. */
     COMPARED,
+    /** That test holds for its own operand, as "at most" does. */
+    INCLUDED,
+    /** That test holds for all but its operand. */
+    EXCLUDED,
     /** The update gives it a value, or puts one into it. */
     SET,
     /** The update calculates it from what it was. */

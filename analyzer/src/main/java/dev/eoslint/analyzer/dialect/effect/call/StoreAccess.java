@@ -6,7 +6,9 @@ import dev.eoslint.analyzer.dialect.effect.guard.DuplicateKeys;
 import dev.eoslint.analyzer.dialect.effect.guard.Store;
 import dev.eoslint.analyzer.dialect.effect.guard.StoreLog;
 import dev.eoslint.analyzer.dialect.effect.guard.StoredReads;
+import dev.eoslint.analyzer.dialect.effect.guard.UncheckedInserts;
 import dev.eoslint.analyzer.dialect.effect.guard.Write;
+import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteJudge;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteOperation;
@@ -67,7 +69,17 @@ public record StoreAccess(
     }
     if (write.operation() != WriteOperation.READ
         && kind().domain() != FailureDomain.REMOTE_SERVICE) {
-      reporter.writes(Write.of(store(), writeKind(write)), outcome.call(), invocation);
+      Judgement judged = WriteJudge.judge(write);
+      // How the other stores fail has not been observed.
+      if (StoreClient.ofDocuments(invocation) == StoreClient.MONGODB && !outcome.isWaiting()) {
+        judged
+            .rejection()
+            .ifPresent(
+                how ->
+                    UncheckedInserts.note(
+                        how, store(), draft.name().stream().toList(), invocation));
+      }
+      reporter.writes(Write.of(store(), writeKind(write, judged)), outcome.call(), invocation);
     }
   }
 
@@ -93,14 +105,18 @@ public record StoreAccess(
     return StoredReads.placeOf(kind().domain(), Stream.concat(map, keys.stream()).toList());
   }
 
-  private Write.Kind writeKind(WriteDescription write) {
+  private Write.Kind writeKind(WriteDescription write, Judgement judged) {
     if (Guess.DELETING_METHOD.matches(invocation.method())) {
       return Write.Kind.DELETE;
     }
-    boolean insertsById =
-        WriteJudge.judge(write).repetition() == Repetition.ADDS_OR_FAILS && !write.keys().isEmpty();
-    return kind().domain() == FailureDomain.NOSQL_DATABASE
-            && (insertsById || DuplicateKeys.areCaught(invocation))
+    // Where nothing describes a conflict, a handler shows that the write has a condition.
+    boolean rejected =
+        write.secondRun().conflict().isPresent() && judged.repetition() != Repetition.SAME_END_STATE
+            ? judged.rejection().isPresent()
+            : DuplicateKeys.areCaught(invocation)
+                && (judged.repetition() != Repetition.SAME_END_STATE
+                    || StoreClient.ofDocuments(invocation) != StoreClient.MONGODB);
+    return kind().domain() == FailureDomain.NOSQL_DATABASE && rejected
         ? Write.Kind.UNIQUE_ROW
         : Write.Kind.ROW;
   }

@@ -109,6 +109,19 @@ public final class Checks {
     return progress(state).map(Progress::check).distinct().toList();
   }
 
+  /** Returns a lookup that has found no row of {@code table} on each way to {@code call}. */
+  public static Optional<Check> missed(Store table, Invocation call) {
+    return guardsOf(call).stream()
+        .filter(guard -> !guard.found().orElse(true))
+        .map(Guard::check)
+        .filter(
+            check ->
+                check.kind() == Check.Kind.LOOKUP
+                    && check.column().isEmpty()
+                    && table.is(check.store()))
+        .findFirst();
+  }
+
   /** Returns the guards of a call: those of its path, and the filters that its data passed. */
   static List<Guard> guardsOf(Invocation invocation) {
     State state = invocation.state();

@@ -1,17 +1,18 @@
 package dev.eoslint.analyzer.dialect.effect.guard;
 
 import dev.eoslint.analyzer.dialect.effect.idempotency.KafkaTransactions;
+import dev.eoslint.analyzer.dialect.effect.idempotency.SecondRun;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.Engine;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.facts.Rejection;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
-import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.Optional;
 import java.util.Set;
@@ -34,16 +35,10 @@ public final class DuplicateKeys {
     return caught(write).isPresent();
   }
 
-  /** Returns the evidence that a handler around {@code write} expects a unique constraint. */
-  public static Optional<IdempotencyEvidence> evidence(Invocation write) {
-    return caught(write)
-        .map(
-            exception ->
-                new IdempotencyEvidence(
-                    write.site(),
-                    "the unique constraint violation is caught",
-                    true,
-                    IdempotencyEvidence.Kind.CAUGHT_VIOLATION));
+  /** Returns what {@code write} meets if a unique key has its value already. */
+  public static SecondRun.Conflict conflict(
+      SecondRun.OtherKey key, Rejection rejection, Invocation write) {
+    return new SecondRun.Conflict(write.site(), key, areCaught(write), rejection);
   }
 
   /**

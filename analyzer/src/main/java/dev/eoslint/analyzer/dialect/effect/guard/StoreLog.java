@@ -51,8 +51,8 @@ public final class StoreLog implements CallObserver {
     tell(CallMeanings::doubtsKey, insert);
   }
 
-  static void insertsUnchecked(Invocation insert) {
-    tell(CallMeanings::insertsUnchecked, insert);
+  static void insertsUnchecked(CallMeanings.UncheckedInsert how, Invocation insert) {
+    tell((meanings, place) -> meanings.insertsUnchecked(place, how), insert);
   }
 
   private static void tell(BiConsumer<CallMeanings, Place> fact, Invocation call) {

@@ -3,27 +3,33 @@ package dev.eoslint.analyzer.dialect.effect.guard;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
 import dev.eoslint.analyzer.dialect.effect.idempotency.KafkaTransactions;
 import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.facts.CallMeanings;
+import dev.eoslint.analyzer.facts.Rejection;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Finds the inserts whose code does not expect their row to exist. */
+/** Finds the inserts whose code has not asked whether their row exists. */
 public final class UncheckedInserts {
 
   private UncheckedInserts() {}
 
   /**
-   * Notes an insert, unless the code has read its table, or keys it by the event in order to reject
-   * a duplicate.
+   * Notes a write that a unique key rejects in a retry, unless the code has read its table.
    *
    * @param columns the columns that may be part of a unique key
    */
-  public static void note(Store table, List<String> columns, Invocation insert) {
+  public static void note(
+      Rejection rejection, Store table, List<String> columns, Invocation insert) {
     if (KafkaTransactions.surround(insert)
-        && Stream.concat(table.names().stream(), columns.stream())
-            .noneMatch(UncheckedInserts::identifiesEvent)
-        && Checks.made(insert.state()).stream().map(Check::store).noneMatch(table::is)) {
-      StoreLog.insertsUnchecked(insert);
+        && Checks.made(insert.state()).stream()
+            .filter(check -> !check.site().equals(insert.site()))
+            .map(Check::store)
+            .noneMatch(table.names().isEmpty() ? table::mayBe : table::is)) {
+      boolean marksEvent =
+          Stream.concat(table.names().stream(), columns.stream())
+              .anyMatch(UncheckedInserts::identifiesEvent);
+      StoreLog.insertsUnchecked(new CallMeanings.UncheckedInsert(rejection, marksEvent), insert);
     }
   }
 

@@ -1,9 +1,11 @@
 package dev.eoslint.analyzer.dialect.effect.idempotency;
 
+import dev.eoslint.analyzer.facts.Rejection;
 import dev.eoslint.analyzer.model.Effect.Basis;
 import dev.eoslint.analyzer.model.Effect.Repetition;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What a second execution of a call does. Only {@link WriteJudge} makes one.
@@ -12,10 +14,14 @@ import java.util.List;
  * @param evidence what the call itself carries against repetition
  * @param basis what it rests on
  * @param untraced whether it relies on a key that is not seen to be the same in a retry
+ * @param answer what it returns
+ * @param rejection how it fails, if a unique key is seen or expected to stop it
  */
 public record Judgement(
     Repetition repetition,
     String reason,
     List<IdempotencyEvidence> evidence,
     Basis basis,
-    boolean untraced) {}
+    boolean untraced,
+    SecondRun.Answer answer,
+    Optional<Rejection> rejection) {}

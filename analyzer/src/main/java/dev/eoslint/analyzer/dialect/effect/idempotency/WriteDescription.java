@@ -21,9 +21,9 @@ import java.util.stream.Stream;
  * @param rewritten names a value that it computes from what an earlier read of the same place has
  *     returned
  * @param idempotencyKeys the keys that the receiver gets
- * @param guards what else stops a retry: a condition that the write falsifies, a handler, an
- *     earlier delete
+ * @param guards what else stops a retry: a condition that the write falsifies, or an earlier delete
  * @param basis what the description rests on, or what it lacks
+ * @param secondRun what it returns or throws when it runs again
  */
 public record WriteDescription(
     WriteOperation operation,
@@ -32,7 +32,8 @@ public record WriteDescription(
     Optional<String> rewritten,
     List<IdempotencyKey> idempotencyKeys,
     List<IdempotencyEvidence> guards,
-    Basis basis) {
+    Basis basis,
+    SecondRun secondRun) {
 
   /**
    * A unique key.
@@ -60,7 +61,14 @@ public record WriteDescription(
 
   public static WriteDescription of(WriteOperation operation, String harm) {
     return new WriteDescription(
-        operation, harm, List.of(), Optional.empty(), List.of(), List.of(), Basis.CODE);
+        operation,
+        harm,
+        List.of(),
+        Optional.empty(),
+        List.of(),
+        List.of(),
+        Basis.CODE,
+        SecondRun.UNNOTICED);
   }
 
   public static WriteDescription read() {
@@ -104,22 +112,36 @@ public record WriteDescription(
 
   public WriteDescription under(Key key) {
     return new WriteDescription(
-        operation, harm, plus(keys, List.of(key)), rewritten, idempotencyKeys, guards, basis);
+        operation,
+        harm,
+        plus(keys, List.of(key)),
+        rewritten,
+        idempotencyKeys,
+        guards,
+        basis,
+        secondRun);
   }
 
   public WriteDescription rewriting(Optional<String> value) {
     return new WriteDescription(
-        operation, harm, keys, rewritten.or(() -> value), idempotencyKeys, guards, basis);
+        operation,
+        harm,
+        keys,
+        rewritten.or(() -> value),
+        idempotencyKeys,
+        guards,
+        basis,
+        secondRun);
   }
 
   public WriteDescription carrying(Collection<IdempotencyKey> more) {
     return new WriteDescription(
-        operation, harm, keys, rewritten, plus(idempotencyKeys, more), guards, basis);
+        operation, harm, keys, rewritten, plus(idempotencyKeys, more), guards, basis, secondRun);
   }
 
   public WriteDescription guardedBy(List<IdempotencyEvidence> more) {
     return new WriteDescription(
-        operation, harm, keys, rewritten, idempotencyKeys, plus(guards, more), basis);
+        operation, harm, keys, rewritten, idempotencyKeys, plus(guards, more), basis, secondRun);
   }
 
   public WriteDescription guardedBy(Optional<IdempotencyEvidence> guard) {
@@ -127,7 +149,21 @@ public record WriteDescription(
   }
 
   public WriteDescription basedOn(Basis other) {
-    return new WriteDescription(operation, harm, keys, rewritten, idempotencyKeys, guards, other);
+    return new WriteDescription(
+        operation, harm, keys, rewritten, idempotencyKeys, guards, other, secondRun);
+  }
+
+  public WriteDescription answering(SecondRun.Answer answer) {
+    return with(new SecondRun(answer, secondRun.conflict()));
+  }
+
+  public WriteDescription meeting(SecondRun.Conflict conflict) {
+    return with(new SecondRun(secondRun.answer(), Optional.of(conflict)));
+  }
+
+  private WriteDescription with(SecondRun other) {
+    return new WriteDescription(
+        operation, harm, keys, rewritten, idempotencyKeys, guards, basis, other);
   }
 
   /** Returns the guard of a write that falsifies its own condition on {@code field}. */

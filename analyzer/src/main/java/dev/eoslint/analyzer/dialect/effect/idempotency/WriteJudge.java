@@ -4,12 +4,23 @@ import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
 import dev.eoslint.analyzer.model.Effect.Basis;
 import dev.eoslint.analyzer.model.Effect.Repetition;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
+import dev.eoslint.analyzer.model.IdempotencyEvidence.Kind;
+import dev.eoslint.analyzer.model.Site;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Decides what a retry of a write does, in the same way for every library. */
 public final class WriteJudge {
+  /**
+   * The evidence that an insert gives for itself. It takes effect only if the insert runs again.
+   */
+  private static final Set<Kind> OF_VIOLATION =
+      Set.of(
+          Kind.REJECTING_INSERT, Kind.UNIQUE_COLUMN, Kind.CAUGHT_VIOLATION, Kind.DUPLICATE_CHECK);
+
   private final WriteDescription write;
   private final List<IdempotencyEvidence> evidence;
 
@@ -27,14 +38,58 @@ public final class WriteJudge {
     return new WriteJudge(write).judge();
   }
 
+  /** Judges a write with what the code around it is said to ensure. */
+  public static Judgement judge(WriteDescription write, Assurances given) {
+    Judgement alone = judge(write);
+    boolean adds = alone.repetition() == Repetition.ADDS_ANOTHER_EFFECT;
+    List<IdempotencyEvidence> declaration =
+        List.of(
+            new IdempotencyEvidence(
+                given.site(), "the settings declare it safe to repeat", true, Kind.DECLARED));
+    if (!adds && given.declared()) {
+      return judge(
+          write
+              .basedOn(Basis.CODE)
+              .guardedBy(alone.repetition() == Repetition.ADDS_OR_FAILS ? declaration : List.of()));
+    } else if (given.declaredForStore()) {
+      return judge(write.guardedBy(declaration));
+    } else if (adds && given.commitsWithInbox()) {
+      return judge(WriteDescription.unknown(Basis.SEEMS_REPEATABLE).guardedBy(alone.evidence()));
+    }
+    boolean warns =
+        adds || (alone.basis() != Basis.CODE && alone.basis() != Basis.SEEMS_REPEATABLE);
+    return warns && given.inbox()
+        ? judge(
+            WriteDescription.like(alone.repetition(), alone.reason(), Basis.UNKNOWN_GUARD)
+                .guardedBy(alone.evidence()))
+        : alone;
+  }
+
+  /** Returns whether none of its guards keeps a retry from running the insert at {@code site}. */
+  public static boolean runsAgain(Site site, List<IdempotencyEvidence> guards) {
+    return guards.stream()
+        .filter(IdempotencyEvidence::accepted)
+        .allMatch(guard -> guard.site().equals(site) && OF_VIOLATION.contains(guard.kind()));
+  }
+
+  /** Returns whether a retry violates a unique key, and no handler expects that. */
+  public static boolean failsOnRetry(
+      Site site, Repetition repetition, List<IdempotencyEvidence> guards) {
+    return (repetition == Repetition.ADDS_OR_FAILS || has(Kind.UNIQUE_COLUMN, guards))
+        && !has(Kind.CAUGHT_VIOLATION, guards)
+        && runsAgain(site, guards);
+  }
+
+  private static boolean has(Kind kind, List<IdempotencyEvidence> guards) {
+    return guards.stream().anyMatch(guard -> guard.kind() == kind);
+  }
+
   private Judgement judge() {
     if (write.rewritten().isPresent()) {
-      return new Judgement(
+      return judgement(
           Repetition.ADDS_ANOTHER_EFFECT,
           "a retry applies the change to %s again".formatted(write.rewritten().get()),
-          evidence,
-          Basis.CODE,
-          isUntraced());
+          Basis.CODE);
     }
     return switch (write.operation()) {
       case READ -> harmless(Repetition.READS_ONLY, "it only reads");
@@ -71,7 +126,9 @@ public final class WriteJudge {
         "the sources do not say what a retry does",
         keyed ? write.guards() : evidence,
         keyed ? Basis.CODE : write.basis(),
-        false);
+        false,
+        write.secondRun().answer(),
+        violation(Repetition.UNDECIDED).map(SecondRun.Conflict::rejection));
   }
 
   private Judgement sameState() {
@@ -79,11 +136,72 @@ public final class WriteJudge {
   }
 
   private Judgement harmless(Repetition repetition, String reason) {
-    return new Judgement(repetition, reason, List.of(), write.basis(), isUntraced());
+    return new Judgement(
+        repetition,
+        reason,
+        List.of(),
+        write.basis(),
+        isUntraced(),
+        write.secondRun().answer(),
+        Optional.empty());
   }
 
   private Judgement guardable(Repetition repetition, String reason) {
-    return new Judgement(repetition, reason, evidence, write.basis(), isUntraced());
+    return judgement(repetition, reason, write.basis());
+  }
+
+  private Judgement judgement(Repetition repetition, String reason, Basis basis) {
+    Optional<SecondRun.Conflict> violation = violation(repetition);
+    boolean makesCopy =
+        repetition == Repetition.ADDS_ANOTHER_EFFECT
+            && (write.operation() == WriteOperation.INSERT
+                || write.operation() == WriteOperation.UPSERT);
+    return new Judgement(
+        repetition,
+        reason,
+        Stream.concat(
+                violation.stream().flatMap(it -> guardsBy(it, repetition).stream()),
+                evidence.stream())
+            .toList(),
+        basis,
+        isUntraced(),
+        makesCopy ? SecondRun.Answer.SAME : write.secondRun().answer(),
+        violation.map(SecondRun.Conflict::rejection));
+  }
+
+  /** Returns the conflict if a retry meets it. A handler stands for a key that is not seen. */
+  private Optional<SecondRun.Conflict> violation(Repetition repetition) {
+    return write
+        .secondRun()
+        .conflict()
+        .filter(
+            conflict ->
+                (repetition == Repetition.ADDS_OR_FAILS && !write.keys().isEmpty())
+                    || switch (conflict.otherKey()) {
+                      case NONE -> false;
+                      case UNSEEN -> conflict.expected();
+                      case STABLE -> conflict.expected() || repetition != Repetition.UNDECIDED;
+                    });
+  }
+
+  private static List<IdempotencyEvidence> guardsBy(
+      SecondRun.Conflict conflict, Repetition repetition) {
+    List<IdempotencyEvidence> guards = new ArrayList<>();
+    if (conflict.otherKey() == SecondRun.OtherKey.STABLE
+        && repetition == Repetition.ADDS_ANOTHER_EFFECT) {
+      guards.add(
+          new IdempotencyEvidence(
+              conflict.site(), "another column of the entity is unique", true, Kind.UNIQUE_COLUMN));
+    }
+    if (conflict.expected()) {
+      guards.add(
+          new IdempotencyEvidence(
+              conflict.site(),
+              "the unique constraint violation is caught",
+              true,
+              Kind.CAUGHT_VIOLATION));
+    }
+    return guards;
   }
 
   private boolean isUntraced() {

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.effect.persistence;
 
+import dev.eoslint.analyzer.dialect.effect.call.StoreClient;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +12,10 @@ import java.util.Optional;
  * @param identifierField the field that holds it
  * @param uniqueKeys the fields of each unique constraint other than the primary key
  * @param hasNoOtherKey whether the schema shows that there are no further constraints
- * @param alwaysNew whether Spring Data inserts a fresh instance instead of merging it
+ * @param schemaLacksKeys whether the schema has its table with only a primary key
+ * @param client the library that its annotations belong to
+ * @param persistable whether it tells Spring Data itself that it is new
+ * @param version the field that makes Spring Data insert it while that is not set
  * @param prePersist the callbacks that run before an insert
  */
 record EntityMapping(
@@ -19,7 +23,10 @@ record EntityMapping(
     Optional<String> identifierField,
     List<List<String>> uniqueKeys,
     boolean hasNoOtherKey,
-    boolean alwaysNew,
+    boolean schemaLacksKeys,
+    StoreClient client,
+    boolean persistable,
+    Optional<String> version,
     List<MethodSymbol> prePersist) {
 
   /** Where an identifier comes from. */
@@ -36,6 +43,14 @@ record EntityMapping(
 
   static EntityMapping unknown() {
     return new EntityMapping(
-        Identifier.UNKNOWN, Optional.empty(), List.of(), false, false, List.of());
+        Identifier.UNKNOWN,
+        Optional.empty(),
+        List.of(),
+        false,
+        false,
+        StoreClient.OTHER,
+        false,
+        Optional.empty(),
+        List.of());
   }
 }

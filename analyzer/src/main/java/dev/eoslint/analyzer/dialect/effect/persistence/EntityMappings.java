@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.effect.persistence;
 
+import dev.eoslint.analyzer.dialect.effect.call.StoreClient;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
 import dev.eoslint.analyzer.dialect.effect.guard.Store;
 import dev.eoslint.analyzer.dialect.effect.persistence.EntityMapping.Identifier;
@@ -82,11 +83,14 @@ public final class EntityMappings {
       identifier = Identifier.GIVEN_IF_MISSING;
       field = Optional.of("id");
     }
-    boolean alwaysNew = entity.superTypeNames().contains(PERSISTABLE);
+    StoreClient client = clientOf(entity);
+    Optional<String> version = Optional.empty();
     List<MethodSymbol> prePersist = new ArrayList<>();
     for (TypeSymbol owner : entity.lineage()) {
       for (Variable variable : owner.declaration().fields()) {
-        alwaysNew |= isNullableVersion(variable);
+        if (showsNew(variable, client)) {
+          version = Optional.of(variable.name());
+        }
         if (isMarked("identifier", variable.annotations(), owner)) {
           // A document store ignores JPA's annotation, and makes an id for an object that has none.
           identifier =
@@ -106,7 +110,32 @@ public final class EntityMappings {
     }
     List<List<String>> keys = new ArrayList<>(UniqueConstraints.of(entity, field));
     boolean complete = identifier != Identifier.UNKNOWN && addKeysOfTable(entity, field, keys);
-    return new EntityMapping(identifier, field, keys, complete, alwaysNew, prePersist);
+    return new EntityMapping(
+        identifier,
+        field,
+        keys,
+        complete,
+        complete
+            && tables
+                .secondaryKeys(storeOf(Optional.of(JavaType.of(entity)), Optional.empty()).names())
+                .filter(List::isEmpty)
+                .isPresent(),
+        client,
+        entity.superTypeNames().contains(PERSISTABLE),
+        version,
+        prePersist);
+  }
+
+  private static StoreClient clientOf(TypeSymbol entity) {
+    List<String> names = entity.annotationTypes(entity.declaration().annotations()).toList();
+    if (names.stream().anyMatch(name -> name.endsWith(".persistence.Entity"))) {
+      return StoreClient.HIBERNATE;
+    } else if (names.contains("org.springframework.data.mongodb.core.mapping.Document")) {
+      return StoreClient.MONGODB;
+    }
+    return names.contains("org.springframework.data.relational.core.mapping.Table")
+        ? StoreClient.DATA_JDBC
+        : StoreClient.OTHER;
   }
 
   private static boolean isDocument(TypeSymbol type) {
@@ -136,10 +165,12 @@ public final class EntityMappings {
     return complete;
   }
 
-  /** Spring Data takes an entity whose version is {@code null} to be new. */
-  private static boolean isNullableVersion(Variable field) {
+  /** A version of {@code null} shows a new entity. So does a primitive 0, except in JPA. */
+  private static boolean showsNew(Variable field, StoreClient client) {
     return field.hasAnnotation("Version")
-        && Character.isUpperCase(field.type().simpleName().charAt(0));
+        && (client == StoreClient.MONGODB
+            || client == StoreClient.DATA_JDBC
+            || Character.isUpperCase(field.type().simpleName().charAt(0)));
   }
 
   private Identifier kind(List<Annotation> annotations, TypeSymbol owner) {

@@ -10,14 +10,19 @@ import dev.eoslint.analyzer.dialect.effect.guard.Store;
 import dev.eoslint.analyzer.dialect.effect.guard.StoreLog;
 import dev.eoslint.analyzer.dialect.effect.guard.UncheckedInserts;
 import dev.eoslint.analyzer.dialect.effect.guard.Write;
+import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
+import dev.eoslint.analyzer.dialect.effect.idempotency.SecondRun;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteJudge;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.AbstractValue.Opaque;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.ThirdPartySemantics;
 import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.Sequences;
+import dev.eoslint.analyzer.facts.Rejection;
 import dev.eoslint.analyzer.knowledge.names.Guess;
+import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.Effect.Basis;
 import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -213,13 +218,17 @@ public final class EntityWrites implements ThirdPartySemantics {
     AbstractValue returned =
         happens(modified.isPresent() ? target.asUpdate() : target, write, result, invocation);
     if (!tracked) {
-      Write.Kind kind =
-          modified.isEmpty() && written.rejectsDuplicate() ? Write.Kind.UNIQUE_ROW : Write.Kind.ROW;
+      Judgement judged = WriteJudge.judge(write);
+      // A reactive client has other exceptions, and is not in the transaction of the thread.
+      judged
+          .rejection()
+          .map(how -> target.waits().isPresent() ? Rejection.PLAIN : how)
+          .ifPresent(how -> UncheckedInserts.note(how, store, written.keyFields(), invocation));
+      Write.Kind kind = judged.rejection().isPresent() ? Write.Kind.UNIQUE_ROW : Write.Kind.ROW;
       reporter.writes(Write.of(store, kind), EffectReporter.callOf(invocation), invocation);
-      if (kind == Write.Kind.UNIQUE_ROW) {
-        UncheckedInserts.note(store, written.keyFields(), invocation);
-      }
-      if (written.reliesOnUndeclaredKey()) {
+      if (modified.isEmpty()
+          && judged.repetition() == Effect.Repetition.ADDS_ANOTHER_EFFECT
+          && written.otherKey() == SecondRun.OtherKey.UNSEEN) {
         StoreLog.assumesKey(invocation);
       }
       if (written.hasUntracedKey()) {

@@ -3,6 +3,8 @@ package dev.eoslint.analyzer.dialect.effect.persistence;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
 import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
 import dev.eoslint.analyzer.dialect.effect.call.OperationName;
+import dev.eoslint.analyzer.dialect.effect.call.StoreClient;
+import dev.eoslint.analyzer.dialect.effect.call.StoreSetup;
 import dev.eoslint.analyzer.dialect.effect.guard.Check;
 import dev.eoslint.analyzer.dialect.effect.guard.Checks;
 import dev.eoslint.analyzer.dialect.effect.guard.Computed;
@@ -13,7 +15,10 @@ import dev.eoslint.analyzer.dialect.effect.guard.StoreLog;
 import dev.eoslint.analyzer.dialect.effect.guard.UncheckedInserts;
 import dev.eoslint.analyzer.dialect.effect.guard.Write;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
+import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
 import dev.eoslint.analyzer.dialect.effect.idempotency.KafkaTransactions;
+import dev.eoslint.analyzer.dialect.effect.idempotency.SecondRun;
+import dev.eoslint.analyzer.dialect.effect.idempotency.SecondRun.Answer;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteJudge;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteOperation;
@@ -22,7 +27,9 @@ import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
 import dev.eoslint.analyzer.dialect.effect.sql.SqlClassifier;
 import dev.eoslint.analyzer.dialect.effect.sql.Statement;
 import dev.eoslint.analyzer.dialect.effect.sql.StatementShape;
+import dev.eoslint.analyzer.dialect.effect.sql.UpsertBranch;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
 import dev.eoslint.analyzer.engine.state.State;
@@ -72,14 +79,14 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
         .map(guard -> WriteDescription.conditionOn(guard, invocation.site()))
         .ifPresent(evidence::add);
     if (statement.insert().isPresent() || lacksKey(invocation)) {
-      DuplicateKeys.evidence(invocation)
-          .filter(caught -> !lacksKey(invocation))
-          .ifPresent(evidence::add);
+      SecondRun.OtherKey key =
+          lacksKey(invocation) ? SecondRun.OtherKey.NONE : SecondRun.OtherKey.UNSEEN;
+      write = write.meeting(StoreClient.ofStatement(invocation).conflict(key, invocation));
       evidence.addAll(
           Replacements.evidence(
               Store.of(FailureDomain.RELATIONAL_DATABASE, table()), invocation.state()));
     }
-    return write.guardedBy(evidence);
+    return write.guardedBy(evidence).answering(answer(invocation));
   }
 
   static WriteDescription.Key rowKey(ValueOrigins origins) {
@@ -147,15 +154,22 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
       StoreLog.doubtsKey(invocation);
     }
     Store store = Store.of(domain, table());
-    statement
-        .insert()
-        .ifPresent(insert -> UncheckedInserts.note(store, insert.columns(), invocation));
+    Judgement judged = WriteJudge.judge(describe(invocation));
+    judged
+        .rejection()
+        .ifPresent(how -> UncheckedInserts.note(how, store, key(invocation).columns(), invocation));
     AbstractValue count =
-        claim(invocation)
-            .filter(kind -> !lacksKey(invocation))
-            .map(kind -> Checks.resultOf(kind, call, store, result, invocation))
-            .orElse(result);
-    writeKind(invocation)
+        switch (judged.answer()) {
+          case SAME -> result;
+          // It guards an insert of the missing row. The search keeps taking the call for a write.
+          case ROW_EXISTS ->
+              Checks.resultOf(
+                  Check.of(Check.Kind.LOOKUP, call, store, invocation), result, invocation.state());
+          case NOT_INSERTED -> Checks.resultOf(Check.Kind.CLAIM, call, store, result, invocation);
+          case NOT_MATCHED ->
+              Checks.resultOf(Check.Kind.UNTRACKED, call, store, result, invocation);
+        };
+    writeKind(judged.repetition(), invocation)
         .map(
             kind ->
                 new Write(store, kind, Optional.empty(), Optional.empty(), shape.updatedColumns()))
@@ -171,21 +185,44 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
   }
 
   /** Returns in what way the update count tells the first attempt from a retry, if it does. */
-  private Optional<Check.Kind> claim(Invocation invocation) {
-    if (shape.inserts() && statement.operation() == WriteOperation.SET) {
-      return Optional.of(shape.updates() ? Check.Kind.UNTRACKED : Check.Kind.CLAIM)
-          .filter(kind -> key(invocation).generator().isEmpty());
+  private Answer answer(Invocation invocation) {
+    if (lacksKey(invocation)) {
+      return Answer.SAME;
+    } else if (shape.inserts() && shape.updates() && statement.operation() != WriteOperation.ADD) {
+      return upsertTellsRetry(invocation) ? Answer.NOT_MATCHED : Answer.SAME;
+    } else if (shape.inserts() && statement.operation() == WriteOperation.SET) {
+      return shape.replaces() ? Answer.SAME : Answer.NOT_INSERTED;
     }
     boolean conditional =
         guard(invocation).isPresent()
             || shape.deletes()
             || (shape.endsOwnCondition() && statement.operation() == WriteOperation.SET)
             || (testsState(invocation) && statement.operation() != WriteOperation.ADD);
-    return conditional ? Optional.of(Check.Kind.UNTRACKED) : Optional.empty();
+    if (conditional) {
+      return Answer.NOT_MATCHED;
+    }
+    return shape.updatedColumns().isEmpty()
+            || table().isEmpty()
+            || Syntax.isDropped(invocation.site(), invocation.frame())
+        ? Answer.SAME
+        : Answer.ROW_EXISTS;
   }
 
-  private Optional<Write.Kind> writeKind(Invocation invocation) {
-    Repetition repetition = WriteJudge.judge(describe(invocation)).repetition();
+  /**
+   * An upsert counts the row that it overwrites, unless MySQL's driver is told to count changes.
+   */
+  private boolean upsertTellsRetry(Invocation call) {
+    UpsertBranch branch = shape.upsertBranch();
+    return branch.endsOwnCondition()
+        || branch.showsInResult()
+        || (StoreSetup.shows(StoreSetup::countsChangedRows, call)
+            && !branch.readsClock()
+            && statement.row().columns().stream()
+                .filter(shape::assigns)
+                .noneMatch(column -> key(call).originsOf(column).changesOnRetry()));
+  }
+
+  private Optional<Write.Kind> writeKind(Repetition repetition, Invocation invocation) {
     // Without a schema, only its name suggests that a table is keyed by the record.
     boolean keyed =
         holdsPositions(invocation)

@@ -1,12 +1,14 @@
 package dev.eoslint.analyzer.dialect.effect.persistence;
 
+import dev.eoslint.analyzer.dialect.effect.call.StoreClient;
+import dev.eoslint.analyzer.dialect.effect.call.StoreSetup;
 import dev.eoslint.analyzer.dialect.effect.guard.Check;
 import dev.eoslint.analyzer.dialect.effect.guard.Checks;
 import dev.eoslint.analyzer.dialect.effect.guard.DuplicateKeys;
 import dev.eoslint.analyzer.dialect.effect.guard.Replacements;
 import dev.eoslint.analyzer.dialect.effect.guard.Store;
+import dev.eoslint.analyzer.dialect.effect.idempotency.SecondRun;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
-import dev.eoslint.analyzer.dialect.effect.idempotency.WriteJudge;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteOperation;
 import dev.eoslint.analyzer.dialect.effect.origin.Origin;
 import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
@@ -14,7 +16,6 @@ import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.State;
-import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.Effect.Basis;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -64,34 +65,24 @@ final class WrittenEntity {
   }
 
   WriteDescription describe() {
+    return byIdentifier()
+        .guardedBy(Replacements.evidence(table(), invocation.state()))
+        .meeting(mapping.client().conflict(otherKey(), invocation));
+  }
+
+  private WriteDescription byIdentifier() {
     return switch (mapping.identifier()) {
       case UNKNOWN ->
           WriteDescription.unknown(
-                  isLoaded() || DuplicateKeys.areCaught(invocation)
-                      ? Basis.SEEMS_REPEATABLE
-                      : Basis.UNKNOWN_ID)
-              .guardedBy(earlierDeletes());
+              isLoaded() || DuplicateKeys.areCaught(invocation)
+                  ? Basis.SEEMS_REPEATABLE
+                  : Basis.UNKNOWN_ID);
       case GENERATED -> underGeneratedIdentifier();
       case GIVEN_IF_MISSING ->
           isNew()
               ? adds("inserts a second object because '%s' gets a new id".formatted(name()))
               : underAssignedIdentifier();
       case ASSIGNED -> underAssignedIdentifier();
-    };
-  }
-
-  Effect.Repetition repetition() {
-    return WriteJudge.judge(describe()).repetition();
-  }
-
-  /** Returns whether saving it again fails. Merging an entity with an assigned id never does. */
-  boolean rejectsDuplicate() {
-    return switch (repetition()) {
-      case ADDS_ANOTHER_EFFECT ->
-          hasStableUniqueKey() || (mayViolateKey() && DuplicateKeys.areCaught(invocation));
-      case ADDS_OR_FAILS -> true;
-      case SAME_END_STATE -> false;
-      default -> DuplicateKeys.areCaught(invocation);
     };
   }
 
@@ -145,36 +136,40 @@ final class WrittenEntity {
   }
 
   private String harm(String what) {
+    if (areKeysOnlyAnnotated()) {
+      return "a retry "
+          + what
+          + (mapping.client() == StoreClient.MONGODB
+              ? " and nothing in the sources creates its unique index (spring.data.mongodb.auto-index-creation is off)"
+              : " and the schema lacks the unique key that the entity declares");
+    }
     return "a retry " + what + (lacksKey() ? " and " + TableKeys.NO_KEY : "");
   }
 
-  private List<IdempotencyEvidence> earlierDeletes() {
-    return Replacements.evidence(
-        EntityMappings.storeOf(type(), Optional.empty()), invocation.state());
+  private Store table() {
+    return EntityMappings.storeOf(type(), Optional.empty());
   }
 
   private WriteDescription withOtherKeys(WriteDescription write) {
-    List<IdempotencyEvidence> evidence = new ArrayList<>();
-    if (hasStableUniqueKey()) {
-      evidence.add(
-          new IdempotencyEvidence(
-              invocation.site(),
-              "another column of the entity is unique",
-              true,
-              IdempotencyEvidence.Kind.UNIQUE_COLUMN));
-    }
-    DuplicateKeys.evidence(invocation).filter(caught -> mayViolateKey()).ifPresent(evidence::add);
-    return write
-        .guardedBy(evidence)
-        .guardedBy(earlierDeletes())
-        .basedOn(lacksKey() ? Basis.SCHEMA_WITHOUT_KEY : Basis.CODE);
+    return write.basedOn(lacksKey() ? Basis.SCHEMA_WITHOUT_KEY : Basis.CODE);
   }
 
-  /** Returns whether only a key that neither the mapping nor a schema shows could stop a copy. */
-  boolean reliesOnUndeclaredKey() {
-    return mapping.uniqueKeys().isEmpty()
-        && !mapping.hasNoOtherKey()
-        && repetition() == Effect.Repetition.ADDS_ANOTHER_EFFECT;
+  SecondRun.OtherKey otherKey() {
+    if (mapping.uniqueKeys().isEmpty()) {
+      return lacksKey() ? SecondRun.OtherKey.NONE : SecondRun.OtherKey.UNSEEN;
+    }
+    return hasStableUniqueKey() && !areKeysOnlyAnnotated()
+        ? SecondRun.OtherKey.STABLE
+        : SecondRun.OtherKey.NONE;
+  }
+
+  /** An annotation enforces nothing. It only counts if something creates the key in the store. */
+  private boolean areKeysOnlyAnnotated() {
+    return !mapping.uniqueKeys().isEmpty()
+        && (mapping.client() == StoreClient.MONGODB
+            ? !StoreSetup.shows(StoreSetup::mayCreateIndexes, invocation)
+            : mapping.schemaLacksKeys()
+                && !StoreSetup.shows(StoreSetup::mayCreateConstraints, invocation));
   }
 
   private boolean lacksKey() {
@@ -198,11 +193,6 @@ final class WrittenEntity {
     return type.flatMap(it -> it.field(name)).stream()
         .flatMap(field -> field.declaration().annotations().stream())
         .anyMatch(it -> Set.of("CreationTimestamp", "CreatedDate").contains(it.simpleName()));
-  }
-
-  /** A handler for a violation is explained by the keys that are seen, if there are any. */
-  private boolean mayViolateKey() {
-    return mapping.uniqueKeys().isEmpty() ? !lacksKey() : hasStableUniqueKey();
   }
 
   /** Returns whether each key that could stop a copy has a value of unknown origin. */
@@ -233,10 +223,9 @@ final class WrittenEntity {
     return isFoundOrCreated() && hasStableUniqueKey()
         ? WriteDescription.set()
         : WriteDescription.unknown(
-                isLoaded() || hasStableUniqueKey()
-                    ? Basis.CODE
-                    : isCreatedHere() ? Basis.SEEMS_REPEATABLE : Basis.UNKNOWN_ID)
-            .guardedBy(earlierDeletes());
+            isLoaded() || hasStableUniqueKey()
+                ? Basis.CODE
+                : isCreatedHere() ? Basis.SEEMS_REPEATABLE : Basis.UNKNOWN_ID);
   }
 
   /** A lookup by status may miss the row in a retry, and a key that is left null stops nothing. */
@@ -252,6 +241,20 @@ final class WrittenEntity {
   }
 
   private WriteDescription underAssignedIdentifier() {
+    if (needsRow()) {
+      Optional<Check> missed = Checks.missed(table(), invocation);
+      if (missed.isPresent() || !isLoaded()) {
+        return WriteDescription.unknown(Basis.UNKNOWN_ROW)
+            .guardedBy(
+                missed.map(
+                    lookup ->
+                        new IdempotencyEvidence(
+                            lookup.site(),
+                            "'%s' has found no row".formatted(lookup.call()),
+                            false,
+                            IdempotencyEvidence.Kind.MISSING_ROW)));
+      }
+    }
     WriteDescription write =
         WriteDescription.of(alwaysInserts() ? WriteOperation.INSERT : WriteOperation.UPSERT)
             .under(
@@ -261,17 +264,28 @@ final class WrittenEntity {
                         harm(
                             "inserts a second row because the id of '%s' is '%s'"
                                 .formatted(name(), generator))));
-    return identifier().changesOnRetry()
-        ? withOtherKeys(write)
-        : write.guardedBy(DuplicateKeys.evidence(invocation));
+    return identifier().changesOnRetry() ? withOtherKeys(write) : write;
+  }
+
+  /** Spring Data JDBC merges nothing. It takes an object with an id for a row that exists. */
+  private boolean needsRow() {
+    return mapping.client() == StoreClient.DATA_JDBC
+        && isCreatedHere()
+        && !alwaysInserts()
+        && !identifier().changesOnRetry();
   }
 
   /**
-   * Spring Data persists an entity whose version is null, and so fails on the row of the first
-   * attempt.
+   * Spring Data inserts an entity without a version, and so fails on the row of the first attempt.
    */
   private boolean alwaysInserts() {
-    return isCreatedHere() && (persists || mapping.alwaysNew());
+    return isCreatedHere()
+        && (persists
+            || mapping.persistable()
+            || mapping
+                .version()
+                .filter(field -> valuesOf(field).allMatch(WrittenEntity::isUnset))
+                .isPresent());
   }
 
   /** An entity that the code does not create has the id of the record or row that it comes from. */
@@ -289,7 +303,7 @@ final class WrittenEntity {
 
   /** Saving what a query has returned updates its row. A map or a stream can hide that origin. */
   private boolean isLoaded() {
-    Store table = EntityMappings.storeOf(type(), Optional.empty());
+    Store table = table();
     return !Checks.among(entity.sources(), invocation.state()).isEmpty()
         || Checks.made(invocation.state()).stream().anyMatch(query -> query.store().is(table));
   }

@@ -30,6 +30,17 @@ public final class StatementShape {
     return words.contains("update");
   }
 
+  /** Returns whether it overwrites a row without the word {@code UPDATE}, as in SQLite and H2. */
+  public boolean replaces() {
+    return Collections.indexOfSubList(words, List.of("insert", "or", "replace")) == 0
+        || (words.indexOf("merge") == 0 && !words.contains("using"));
+  }
+
+  /** Returns what an upsert does with a row that exists. */
+  public UpsertBranch upsertBranch() {
+    return new UpsertBranch(words);
+  }
+
   public boolean writes() {
     return inserts() || deletes() || words.indexOf("update") == 0;
   }

@@ -1,0 +1,102 @@
+package dev.eoslint.analyzer.dialect.effect.call;
+
+import dev.eoslint.analyzer.dialect.effect.guard.DuplicateKeys;
+import dev.eoslint.analyzer.dialect.effect.idempotency.SecondRun;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.facts.Rejection;
+import dev.eoslint.analyzer.facts.Rejection.Aftermath;
+import dev.eoslint.analyzer.ir.Annotation;
+import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The clients that differ in how they reject a duplicate key.
+ *
+ * <p>Source: the runs of {@code verification/store-proofs}.
+ */
+public enum StoreClient {
+  /** JDBC itself, or a library that only runs statements on it. */
+  SQL,
+  HIBERNATE,
+  DATA_JDBC,
+  MONGODB,
+  OTHER;
+
+  private static final String DUPLICATE = "DuplicateKeyException";
+  private static final String INTEGRITY = "DataIntegrityViolationException";
+  private static final String OF_JDBC = "SQLIntegrityConstraintViolationException";
+
+  /** Returns the client of a call to a store without SQL. */
+  public static StoreClient ofDocuments(Invocation call) {
+    return call.typeName().contains(".mongodb.") ? MONGODB : OTHER;
+  }
+
+  public static StoreClient ofStatement(Invocation call) {
+    boolean declared =
+        annotationsOf(call, "Query").anyMatch(query -> query.member("nativeQuery").isPresent())
+            || annotationsOf(call, "NativeQuery").findAny().isPresent();
+    return declared || call.typeName().endsWith(".persistence.Query") ? HIBERNATE : SQL;
+  }
+
+  /** Returns what a write through this client meets if a unique key has its value already. */
+  public SecondRun.Conflict conflict(SecondRun.OtherKey key, Invocation write) {
+    return DuplicateKeys.conflict(key, new Rejection(missedBy(write), aftermath(write)), write);
+  }
+
+  private Set<String> missedBy(Invocation write) {
+    return switch (this) {
+      case SQL -> StoreSetup.shows(StoreSetup::isPostgresql, write) ? Set.of(OF_JDBC) : Set.of();
+      case HIBERNATE -> Set.of(DUPLICATE);
+      case DATA_JDBC ->
+          StoreSetup.shows(StoreSetup::wrapsFailedSave, write)
+              ? Set.of(DUPLICATE, INTEGRITY, "DataAccessException")
+              : Set.of();
+      case MONGODB ->
+          !write.typeName().startsWith("com.mongodb.")
+              ? Set.of("MongoWriteException")
+              : isTranslated(write) ? Set.of() : Set.of(DUPLICATE, INTEGRITY);
+      case OTHER -> Set.of();
+    };
+  }
+
+  /** Spring translates the exceptions that leave a class with {@code @Repository}. */
+  private static boolean isTranslated(Invocation write) {
+    return write.frame().entered().stream()
+        .anyMatch(method -> method.owner().declaration().annotation("Repository").isPresent());
+  }
+
+  private Aftermath aftermath(Invocation write) {
+    if (annotationsOf(write, "Transactional")
+        .anyMatch(own -> own.member("propagation").isPresent())) {
+      // The method of a repository can have a transaction of its own.
+      return Aftermath.NONE;
+    }
+    return switch (this) {
+      case SQL ->
+          StoreSetup.shows(StoreSetup::refusesStatementsAfterFailure, write)
+              ? Aftermath.REFUSES_STATEMENTS
+              : Aftermath.NONE;
+      case HIBERNATE -> Aftermath.ROLLBACK_ONLY;
+      // A repository joins the transaction, and a template only runs its statement.
+      case DATA_JDBC ->
+          write.typeName().contains(".JdbcAggregate")
+              ? SQL.aftermath(write)
+              : Aftermath.ROLLBACK_ONLY;
+      case MONGODB ->
+          StoreSetup.shows(StoreSetup::hasMongoTransactions, write)
+                  && !write.typeName().startsWith("com.mongodb.")
+              ? Aftermath.ROLLBACK_ONLY
+              : Aftermath.NONE;
+      case OTHER -> Aftermath.NONE;
+    };
+  }
+
+  private static Stream<Annotation> annotationsOf(Invocation call, String simpleName) {
+    return call.type().flatMap(JavaType::symbol).stream()
+        .flatMap(type -> type.methods(call.method(), call.arguments().size()).stream())
+        .flatMap(MethodSymbol::annotationsWithOwner)
+        .filter(annotation -> annotation.simpleName().equals(simpleName));
+  }
+}

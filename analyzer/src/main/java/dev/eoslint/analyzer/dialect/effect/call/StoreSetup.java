@@ -1,0 +1,99 @@
+package dev.eoslint.analyzer.dialect.effect.call;
+
+import dev.eoslint.analyzer.dialect.spi.ModuleContext;
+import dev.eoslint.analyzer.engine.spi.CallObserver;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.kafka.KafkaVersion;
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
+import dev.eoslint.analyzer.source.Deferred;
+import dev.eoslint.analyzer.source.FileKind;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What the build and the settings of a module say of its databases. It answers no call. */
+public final class StoreSetup implements CallObserver {
+
+  private final ModuleContext module;
+  private final Map<LibraryName, Boolean> known = new HashMap<>();
+  private final Deferred<Boolean> postgresql = new Deferred<>(this::findPostgresql);
+
+  public StoreSetup(ModuleContext module) {
+    this.module = module;
+  }
+
+  /** Returns whether {@code fact} holds for the module that makes {@code call}. */
+  public static boolean shows(Predicate<StoreSetup> fact, Invocation call) {
+    return call.engine().semantics(StoreSetup.class).stream().anyMatch(fact);
+  }
+
+  boolean isPostgresql() {
+    return postgresql.get();
+  }
+
+  boolean refusesStatementsAfterFailure() {
+    return isPostgresql() && !sets(LibraryName.POSTGRESQL_AUTOSAVE);
+  }
+
+  boolean hasMongoTransactions() {
+    return module.project().mentions("MongoTransactionManager");
+  }
+
+  /** Spring Data JDBC wraps the failure of a save up to version 3. */
+  boolean wrapsFailedSave() {
+    return boot().filter(version -> version.major() < 4).isPresent();
+  }
+
+  /** By default, MySQL's driver counts the rows that a statement matches. */
+  public boolean countsChangedRows() {
+    return sets(LibraryName.AFFECTED_ROWS_SETTING);
+  }
+
+  /** Since Spring Boot 2.3, an annotation alone creates no index in MongoDB. */
+  public boolean mayCreateIndexes() {
+    return sets(LibraryName.INDEX_CREATION_SETTING)
+        || module
+            .project()
+            .mentions(
+                "autoIndexCreation",
+                "setAutoIndexCreation",
+                "createIndex",
+                "createIndexes",
+                "ensureIndex")
+        || module.dependencies().contains("org.liquibase.ext:liquibase-mongodb")
+        || boot()
+            .filter(version -> version.major() < 2 || (version.major() == 2 && version.minor() < 3))
+            .isPresent();
+  }
+
+  /** Hibernate generates the schema if it is told to, and by default in an embedded database. */
+  public boolean mayCreateConstraints() {
+    return sets(LibraryName.SCHEMA_GENERATION_SETTING) || !sets(LibraryName.JDBC_URL);
+  }
+
+  private boolean findPostgresql() {
+    Set<String> drivers =
+        settings().flatMap(LibraryName.JDBC_URL::partsOf).collect(Collectors.toSet());
+    return drivers.isEmpty()
+        ? module.dependencies().contains("org.postgresql:postgresql")
+        : drivers.equals(Set.of("postgresql"));
+  }
+
+  private Optional<KafkaVersion> boot() {
+    return module.dependencies().version("org.springframework.boot:spring-boot");
+  }
+
+  private boolean sets(LibraryName setting) {
+    return known.computeIfAbsent(setting, it -> settings().anyMatch(it::matches));
+  }
+
+  private Stream<String> settings() {
+    return Stream.of(FileKind.PROPERTIES, FileKind.YAML)
+        .flatMap(kind -> module.project().sources().files(kind).stream())
+        .map(module.project()::contentOf);
+  }
+}

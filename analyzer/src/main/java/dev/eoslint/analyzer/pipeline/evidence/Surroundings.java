@@ -1,0 +1,132 @@
+package dev.eoslint.analyzer.pipeline.evidence;
+
+import dev.eoslint.analyzer.checker.program.AroundAdvice;
+import dev.eoslint.analyzer.dialect.aop.Advices;
+import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.query.CallStack;
+import dev.eoslint.analyzer.engine.query.Syntax;
+import dev.eoslint.analyzer.facts.CallMeanings.Place;
+import dev.eoslint.analyzer.facts.Event;
+import dev.eoslint.analyzer.facts.ScopeFact;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Statement;
+import dev.eoslint.analyzer.model.CallStep;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.pipeline.program.FlowCode;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Lists the statements and the database transactions that an exception of a call passes. */
+record Surroundings(FlowCode code, Event call) {
+
+  /** Something around the call, which spans some code. */
+  sealed interface Layer {
+    Site span();
+  }
+
+  record Attempt(Site span, Statement.Try statement) implements Layer {}
+
+  record Loop(Site span) implements Layer {}
+
+  record Transaction(Site span, AroundAdvice.Transaction advice) implements Layer {}
+
+  /** Returns the layers, innermost first. */
+  List<Layer> outward() {
+    Comparator<Layer> inward =
+        Comparator.comparingLong((Layer layer) -> depthOf(layer.span())).thenComparing(Layer::span);
+    return Stream.concat(statements(), transactions())
+        .distinct()
+        .sorted(inward.reversed())
+        .toList();
+  }
+
+  private Stream<Site> calls() {
+    return Stream.concat(call.frame().path().stream().map(CallStep::site), Stream.of(call.site()));
+  }
+
+  /** The code around a lambda is outside the helper that runs it, so its first call counts. */
+  private long depthOf(Site span) {
+    return calls().takeWhile(each -> !span.contains(each)).count();
+  }
+
+  private Stream<Layer> statements() {
+    return CallStack.around(call.site(), call.frame()).stream()
+        .flatMap(
+            level -> {
+              if (level.statement() instanceof Statement.Try attempt
+                  && attempt.body().site().contains(level.call())) {
+                return Stream.of(new Attempt(attempt.site(), attempt));
+              }
+              Site site = level.statement().site();
+              return call.frame().loops().contains(site)
+                  ? Stream.of(new Loop(site))
+                  : Stream.empty();
+            });
+  }
+
+  /** Only Spring throws at the commit of a transaction that is marked for rollback. */
+  private Stream<Layer> transactions() {
+    if (!call.frame().type().project().usesPackage("org.springframework")) {
+      return Stream.empty();
+    }
+    Stream<Layer> methods =
+        call.frame().entered().stream()
+            .flatMap(
+                method ->
+                    code.advisers().stream()
+                        .flatMap(
+                            adviser ->
+                                ofDatabase(
+                                    method.declaration().site(),
+                                    adviser.transactions(method, frameOf(method)))));
+    Stream<Layer> templates =
+        calls()
+            .flatMap(site -> Syntax.expressionsAround(site, call.frame()).stream())
+            .map(Expression::site)
+            .flatMap(site -> ofDatabase(site, Advices.within(code.trace(), site, scopesAt(site))));
+    return Stream.concat(methods, templates);
+  }
+
+  private List<Frame.EnclosingScope> scopesAt(Site site) {
+    return call.frame().scopes().stream()
+        .filter(scope -> scope instanceof ScopeFact kafka && kafka.begin().equals(site))
+        .toList();
+  }
+
+  private Stream<Layer> ofDatabase(Site span, List<AroundAdvice> advice) {
+    String database = code.trace().meanings().databaseAt(Place.of(call.site(), call.frame()));
+    return advice.stream()
+        .flatMap(
+            each ->
+                each instanceof AroundAdvice.Transaction transaction
+                        && transaction.resource() == AroundAdvice.Resource.DATABASE
+                        && (transaction.manager().isEmpty()
+                            || transaction.manager().equals(database))
+                    ? Stream.of(new Transaction(span, transaction))
+                    : Stream.empty());
+  }
+
+  /** Returns enough of a caller's frame to tell whether a proxy has seen its call. */
+  private Frame frameOf(MethodSymbol method) {
+    Frame inner = call.frame();
+    List<CallStep> path =
+        inner.path().stream().limit(depthOf(method.declaration().site())).toList();
+    return new Frame(
+        method.owner(),
+        Optional.of(method),
+        inner.self(),
+        path,
+        inner.entered(),
+        List.of(),
+        List.of(),
+        0,
+        List.of(),
+        Set.of(),
+        0,
+        false);
+  }
+}
