@@ -49,6 +49,11 @@ idioms:
     retry: repeats
     code: |
       jdbc.update("UPDATE wallets SET total = total + ? WHERE id = ?", event.amount(), event.account());
+  select-for-update-and-add:
+    retry: repeats
+    code: |
+      long total = jdbc.queryForObject("SELECT total FROM wallets WHERE id = ? FOR UPDATE", Long.class, event.account());
+      jdbc.update("UPDATE wallets SET total = ? WHERE id = ?", total + event.amount(), event.account());
   increment-under-status:
     retry: harmless
     code: |
@@ -255,6 +260,35 @@ idioms:
           System.out.println("Known.");
         }
       }
+  violation-caught-into-flag-before-statement:
+    retry: fails
+    throws: UncategorizedSQLException
+    code: |
+      boolean fresh = true;
+      try {
+        jdbc.update("INSERT INTO processed_events (id, outcome) VALUES (?, 'paid')", event.eventId());
+      } catch (DuplicateKeyException known) {
+        fresh = false;
+      }
+      if (fresh) {
+        jdbc.update("UPDATE wallets SET total = total + ? WHERE id = ?", event.amount(), event.account());
+      }
+      jdbc.update("UPDATE wallets SET status = 'PAID' WHERE id = ?", event.account());
+  violation-caught-into-flag-that-skips-statement:
+    retry: harmless
+    code: |
+      boolean fresh = true;
+      try {
+        jdbc.update("INSERT INTO processed_events (id, outcome) VALUES (?, 'paid')", event.eventId());
+      } catch (DuplicateKeyException known) {
+        fresh = false;
+      }
+      if (!fresh) {
+        kafka.send("out", event.account());
+        return;
+      }
+      jdbc.update("UPDATE wallets SET status = 'PAID' WHERE id = ?", event.account());
+      kafka.send("out", event.account());
   violation-caught-without-transaction:
     retry: harmless
     manager: ''
@@ -400,6 +434,14 @@ idioms:
     server: mysql
     code: |
       if (jdbc.update("INSERT INTO processed_events (id, outcome) VALUES (?, 'paid') ON DUPLICATE KEY UPDATE outcome = NOW(6)", event.eventId()) > 0) {
+        jdbc.update("UPDATE wallets SET total = total + ? WHERE id = ?", event.amount(), event.account());
+      }
+  mysql-count-of-idle-upsert-is-zero:
+    retry: repeats
+    server: mysql
+    code: |
+      int stored = jdbc.update("INSERT INTO processed_events (id, outcome) VALUES (?, 'paid') ON DUPLICATE KEY UPDATE outcome = outcome", event.eventId());
+      if (stored != 0) {
         jdbc.update("UPDATE wallets SET total = total + ? WHERE id = ?", event.amount(), event.account());
       }
   mysql-count-of-replace:

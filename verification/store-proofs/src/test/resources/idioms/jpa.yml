@@ -10,6 +10,7 @@ schema: |
 given: |
   INSERT INTO wallets VALUES ('ann', 100, 'NEW')
 imports: |
+  jakarta.persistence.CascadeType
   jakarta.persistence.Column
   jakarta.persistence.Entity
   jakarta.persistence.EntityManager
@@ -17,11 +18,16 @@ imports: |
   jakarta.persistence.GeneratedValue
   jakarta.persistence.GenerationType
   jakarta.persistence.Id
+  jakarta.persistence.JoinColumn
+  jakarta.persistence.LockModeType
+  jakarta.persistence.OneToMany
   jakarta.persistence.PersistenceException
   jakarta.persistence.Table
   jakarta.persistence.Version
   java.util.Optional
+  org.springframework.data.domain.Persistable
   org.springframework.data.jpa.repository.JpaRepository
+  org.springframework.data.jpa.repository.Lock
   org.springframework.data.jpa.repository.Modifying
   org.springframework.data.jpa.repository.Query
   org.springframework.orm.jpa.JpaTransactionManager
@@ -34,6 +40,8 @@ fields:
   notes: Notes
   receipts: Receipts
   parcels: Parcels
+  folders: Folders
+  pallets: Pallets
   crates: Crates
   cartons: Cartons
   processedEvents: ProcessedEvents
@@ -59,6 +67,8 @@ types:
     public interface Wallets extends JpaRepository<Wallet, String> {
       @Modifying @Query("UPDATE Wallet w SET w.total = w.total + :amount WHERE w.id = :id")
       int credit(String id, long amount);
+      @Lock(LockModeType.PESSIMISTIC_WRITE)
+      Wallet findLockedById(String id);
       @Modifying @Query("UPDATE Wallet w SET w.status = :status WHERE w.id = :id")
       int updateStatus(String id, String status);
     }
@@ -74,6 +84,8 @@ types:
   Notes: |
     public interface Notes extends JpaRepository<Note, Long> {
       Optional<Note> findByAccount(String account);
+      long countByAccount(String account);
+      void deleteByAccount(String account);
     }
   Receipt: |
     @Entity
@@ -99,6 +111,30 @@ types:
     }
   Parcels: |
     public interface Parcels extends JpaRepository<Parcel, String> {}
+  Folder: |
+    @Entity
+    @Table(name = "wallets")
+    public class Folder {
+      @Id String id;
+      @OneToMany(cascade = CascadeType.ALL) @JoinColumn(name = "account", updatable = false) List<Note> entries;
+      protected Folder() {}
+      Folder(String id) { this.id = id; }
+      public List<Note> getEntries() { return entries; }
+    }
+  Folders: |
+    public interface Folders extends JpaRepository<Folder, String> {}
+  Pallet: |
+    @Entity
+    @Table(name = "parcels")
+    public class Pallet implements Persistable<String> {
+      @Id String id;
+      protected Pallet() {}
+      Pallet(String id) { this.id = id; }
+      public String getId() { return id; }
+      public boolean isNew() { return true; }
+    }
+  Pallets: |
+    public interface Pallets extends JpaRepository<Pallet, String> {}
   Crate: |
     @Entity
     @Table(name = "parcels")
@@ -159,6 +195,16 @@ types:
           receipts.saveAndFlush(new Receipt(event.eventId()));
         } catch (DataIntegrityViolationException known) {
           System.out.println("Known.");
+        }
+      }
+
+      @Transactional("transactionManager")
+      public boolean isFirst(Event event) {
+        try {
+          receipts.saveAndFlush(new Receipt(event.eventId()));
+          return true;
+        } catch (DataIntegrityViolationException known) {
+          return false;
         }
       }
 
@@ -271,6 +317,60 @@ idioms:
     retry: harmless
     code: |
       notes.save(notes.findByAccount(event.account()).orElseGet(() -> new Note(event.account())));
+  find-or-else-new:
+    retry: harmless
+    code: |
+      notes.save(notes.findByAccount(event.account()).orElse(new Note(event.account())));
+  save-unless-present:
+    retry: harmless
+    code: |
+      if (!notes.findByAccount(event.account()).isPresent()) {
+        notes.save(new Note(event.account()));
+      }
+  if-present-or-else-save:
+    retry: harmless
+    code: |
+      notes.findByAccount(event.account()).ifPresentOrElse(notes::save, () -> notes.save(new Note(event.account())));
+  count-before-save:
+    retry: harmless
+    code: |
+      if (notes.countByAccount(event.account()) == 0) {
+        notes.save(new Note(event.account()));
+      }
+  delete-by-column:
+    retry: harmless
+    given: |
+      INSERT INTO notes (account) VALUES ('ann')
+    code: |
+      notes.deleteByAccount(event.account());
+  delete-all:
+    retry: harmless
+    code: |
+      wallets.deleteAll(wallets.findAllById(List.of(event.account())));
+  delete-all-in-batch:
+    retry: harmless
+    code: |
+      wallets.deleteAllInBatch(wallets.findAllById(List.of(event.account())));
+  add-under-lock:
+    retry: repeats
+    code: |
+      Wallet wallet = wallets.findLockedById(event.account());
+      wallet.setTotal(wallet.getTotal() + event.amount());
+  add-cascaded-child:
+    retry: repeats
+    code: |
+      folders.findById(event.account()).orElseThrow().getEntries().add(new Note(event.account()));
+  save-of-persistable:
+    retry: fails
+    throws: DataIntegrityViolationException
+    code: |
+      pallets.save(new Pallet(event.eventId()));
+  save-of-persistable-without-transaction:
+    retry: fails
+    throws: DataIntegrityViolationException
+    manager: ''
+    code: |
+      pallets.save(new Pallet(event.eventId()));
   exists-before-save:
     retry: harmless
     advised: external-effect-in-transaction
@@ -403,6 +503,23 @@ idioms:
         wallets.credit(event.account(), event.amount());
       } catch (DataIntegrityViolationException known) {
         System.out.println("Known.");
+      }
+  violation-caught-then-lookup:
+    retry: fails
+    throws: UnexpectedRollbackException
+    server: mysql
+    code: |
+      try {
+        pallets.saveAndFlush(new Pallet(event.eventId()));
+      } catch (DataIntegrityViolationException known) {
+        pallets.existsById(event.eventId());
+      }
+  violation-caught-inside-helper:
+    retry: fails
+    throws: UnexpectedRollbackException
+    code: |
+      if (desk.isFirst(event)) {
+        wallets.credit(event.account(), event.amount());
       }
   violation-comes-at-commit:
     retry: fails

@@ -54,6 +54,13 @@ idioms:
     retry: repeats
     code: |
       redis.opsForZSet().add("jobs", UUID.randomUUID().toString(), event.amount());
+  has-key-skips-send:
+    retry: loses-send
+    code: |
+      if (Boolean.TRUE.equals(redis.hasKey("seen:" + event.eventId()))) {
+        return;
+      }
+      redis.opsForValue().set("seen:" + event.eventId(), "1");
   set-if-absent:
     retry: harmless
     code: |

@@ -11,13 +11,11 @@ import dev.eoslint.rules.BuiltInRules;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Holds eoslint, with its default settings, to what {@link SecondRunTest} observes. */
-@Tag("slow")
 final class AgreementTest {
 
   private static final Linter LINTER = new Linter(BuiltInRules.ruleSet());

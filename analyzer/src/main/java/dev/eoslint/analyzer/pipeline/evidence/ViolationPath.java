@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.checker.program.AroundAdvice.Propagation;
 import dev.eoslint.analyzer.dialect.effect.guard.UnitOfWork;
 import dev.eoslint.analyzer.engine.exception.Failures;
 import dev.eoslint.analyzer.engine.query.Syntax;
+import dev.eoslint.analyzer.facts.CallMeanings.Place;
 import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.facts.Rejection;
 import dev.eoslint.analyzer.facts.Rejection.Aftermath;
@@ -115,7 +116,7 @@ final class ViolationPath {
           aftermath = Aftermath.NONE;
         } else if (inTransaction
             && aftermath == Aftermath.REFUSES_STATEMENTS
-            && code.has(next -> isNextStatement(next, attempt, handler))) {
+            && code.has(next -> isNextStatement(next, handler))) {
           refuse(handler);
         }
       }
@@ -180,22 +181,17 @@ final class ViolationPath {
                 handler.site(), reason, false, IdempotencyEvidence.Kind.FUTILE_HANDLER));
   }
 
-  /**
-   * A statement after the {@code try} counts only if no jump or flag can make a duplicate skip it.
-   */
-  private boolean isNextStatement(Event next, Statement.Try attempt, Statement.Catch handler) {
+  private boolean isNextStatement(Event next, Statement.Catch handler) {
     return next.order() > insert.order()
         && Accesses.effectOf(next)
             .filter(effect -> effect.kind().domain() == FailureDomain.RELATIONAL_DATABASE)
             .isPresent()
         && UnitOfWork.around(next.frame()).equals(UnitOfWork.around(insert.frame()))
         && (next.isWithin(handler.site())
-            || (!next.isWithin(attempt.site())
-                && !next.frame().handlesException()
-                && insert.frame().conditions().containsAll(next.frame().conditions())
-                && TreeWalk.find(Expression.Assignment.class, attempt).findAny().isEmpty()
-                && Syntax.statementsIn(attempt).stream()
-                    .noneMatch(each -> endsLoop(each) || each instanceof Statement.Continue)));
+            || (!next.frame().handlesException()
+                && code.trace()
+                    .meanings()
+                    .followsDuplicateAt(insert.site(), Place.of(next.site(), next.frame()))));
   }
 
   private static boolean leaves(Site loop, Statement.Catch handler) {

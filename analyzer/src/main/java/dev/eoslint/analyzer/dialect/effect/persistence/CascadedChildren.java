@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.dialect.effect.guard.Checks;
 import dev.eoslint.analyzer.dialect.effect.guard.Store;
 import dev.eoslint.analyzer.dialect.effect.guard.UnitOfWork;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteJudge;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.State;
@@ -90,7 +91,7 @@ final class CascadedChildren {
     WrittenEntity written = new WrittenEntity(child, Optional.empty(), false, mappings, add);
     WriteDescription write = written.describe();
     Store store = tableOf(written.type());
-    if (written.repetition() != Effect.Repetition.ADDS_ANOTHER_EFFECT
+    if (WriteJudge.judge(write).repetition() != Effect.Repetition.ADDS_ANOTHER_EFFECT
         || Checks.made(add.state()).stream().anyMatch(query -> query.store().is(store))
         || add.state().allStatuses(Saved.class).contains(new Saved(store))) {
       return;

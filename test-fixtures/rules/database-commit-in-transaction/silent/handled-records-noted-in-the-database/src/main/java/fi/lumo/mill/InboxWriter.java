@@ -70,7 +70,7 @@ final class InboxWriter {
     try (PreparedStatement insert = connection.prepareStatement(sql)) {
       insert.setString(1, order.key());
       insert.setString(2, order.value());
-      insert.executeUpdate(); // expect: external-effect-in-transaction (info)
+      insert.executeUpdate(); // expect: external-effect-in-transaction
     }
   }
 }
