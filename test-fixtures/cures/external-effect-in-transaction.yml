@@ -820,3 +820,9 @@
       new: |-
         sender.send(mail);
               jdbc.update("INSERT
+
+- name: counts an insert instead of an upsert
+  fixture: count-of-upsert-guards-nothing
+  advice: The count of ON CONFLICT DO NOTHING
+  edits:
+    - {file: Trips.java, old: 'DO UPDATE SET seen = now()', new: 'DO NOTHING'}

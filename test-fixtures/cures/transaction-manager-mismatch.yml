@@ -38,3 +38,9 @@
   advice: Name the database manager
   edits:
     - {file: Returns.java, old: '@Transactional', new: '@Transactional("transactionManager")'}
+
+- name: gives the manager both names
+  fixture: repositories-miss-renamed-manager
+  advice: Give the bean both names
+  edits:
+    - {file: Database.java, old: '@Bean', new: '@Bean({"jpaTransactionManager", "transactionManager"})'}

@@ -33,6 +33,16 @@ types:
         jdbc.update("INSERT INTO parcels (id, amount) VALUES (?, ?)", event.account(), event.amount());
       }
 
+      @Transactional("transactionManager")
+      public boolean isFirst(Event event) {
+        try {
+          jdbc.update("INSERT INTO processed_events (id, outcome) VALUES (?, 'paid')", event.eventId());
+          return true;
+        } catch (DuplicateKeyException known) {
+          return false;
+        }
+      }
+
       @Transactional(value = "transactionManager", propagation = Propagation.NESTED)
       public void storeNested(Event event) {
         jdbc.update("INSERT INTO parcels (id, amount) VALUES (?, ?)", event.account(), event.amount());
@@ -308,6 +318,25 @@ idioms:
         System.out.println("Known.");
       }
       jdbc.update("UPDATE wallets SET status = 'PAID' WHERE id = ?", event.account());
+  violation-caught-in-helper:
+    retry: harmless
+    code: |
+      if (depot.isFirst(event)) {
+        jdbc.update("UPDATE wallets SET total = total + ? WHERE id = ?", event.amount(), event.account());
+        jdbc.update("UPDATE wallets SET status = 'PAID' WHERE id = ?", event.account());
+      }
+  violation-caught-in-filter:
+    retry: harmless
+    code: |
+      List.of(event).stream().filter(depot::isFirst).forEach(fresh -> jdbc.update("UPDATE wallets SET status = 'PAID' WHERE id = ?", event.account()));
+  violation-caught-in-helper-before-query:
+    retry: fails
+    throws: UncategorizedSQLException
+    code: |
+      if (depot.isFirst(event)) {
+        jdbc.update("UPDATE wallets SET total = total + ? WHERE id = ?", event.amount(), event.account());
+      }
+      kafka.send("out", jdbc.queryForObject("SELECT outcome FROM processed_events WHERE id = ?", String.class, event.eventId()));
   violation-rethrown:
     retry: fails
     throws: IllegalStateException

@@ -25,7 +25,6 @@ public final class CallMeanings {
   private final Set<Place> undeclaredKeys = new LinkedHashSet<>();
   private final Set<Place> untracedKeys = new LinkedHashSet<>();
   private final Map<Place, UncheckedInsert> uncheckedInserts = new HashMap<>();
-  private final Map<Place, Set<Site>> claimsBefore = new HashMap<>();
   private final Set<Place> unplaced = new HashSet<>();
   private final Set<Site> managed = new HashSet<>();
   private final Set<Place> lazy = new HashSet<>();
@@ -95,15 +94,6 @@ public final class CallMeanings {
 
   public void insertsUnchecked(Place place, UncheckedInsert insert) {
     uncheckedInserts.put(place, insert);
-  }
-
-  /** Says that {@code call} follows the writes at {@code claims} even if those find a duplicate. */
-  public void runsDespite(Place call, Set<Site> claims) {
-    claimsBefore.putIfAbsent(call, claims);
-  }
-
-  public boolean followsDuplicateAt(Site claim, Place call) {
-    return claimsBefore.getOrDefault(call, Set.of()).contains(claim);
   }
 
   public Optional<UncheckedInsert> uncheckedInsertAt(Place place) {

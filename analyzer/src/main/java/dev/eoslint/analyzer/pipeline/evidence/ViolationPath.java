@@ -4,8 +4,8 @@ import dev.eoslint.analyzer.checker.program.AroundAdvice;
 import dev.eoslint.analyzer.checker.program.AroundAdvice.Propagation;
 import dev.eoslint.analyzer.dialect.effect.guard.UnitOfWork;
 import dev.eoslint.analyzer.engine.exception.Failures;
+import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.query.Syntax;
-import dev.eoslint.analyzer.facts.CallMeanings.Place;
 import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.facts.Rejection;
 import dev.eoslint.analyzer.facts.Rejection.Aftermath;
@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -116,7 +117,7 @@ final class ViolationPath {
           aftermath = Aftermath.NONE;
         } else if (inTransaction
             && aftermath == Aftermath.REFUSES_STATEMENTS
-            && code.has(next -> isNextStatement(next, handler))) {
+            && code.has(next -> isNextStatement(next, attempt, handler))) {
           refuse(handler);
         }
       }
@@ -181,17 +182,29 @@ final class ViolationPath {
                 handler.site(), reason, false, IdempotencyEvidence.Kind.FUTILE_HANDLER));
   }
 
-  private boolean isNextStatement(Event next, Statement.Catch handler) {
+  private boolean isNextStatement(Event next, Statement.Try attempt, Statement.Catch handler) {
     return next.order() > insert.order()
         && Accesses.effectOf(next)
             .filter(effect -> effect.kind().domain() == FailureDomain.RELATIONAL_DATABASE)
             .isPresent()
         && UnitOfWork.around(next.frame()).equals(UnitOfWork.around(insert.frame()))
         && (next.isWithin(handler.site())
-            || (!next.frame().handlesException()
-                && code.trace()
-                    .meanings()
-                    .followsDuplicateAt(insert.site(), Place.of(next.site(), next.frame()))));
+            || (!next.isWithin(attempt.site()) && alwaysFollows(next)));
+  }
+
+  /** Any branch or jump in between may be the one that a duplicate takes. */
+  private boolean alwaysFollows(Event next) {
+    Set<Site> earlier =
+        CallStack.before(insert.site(), insert.frame())
+            .map(Statement::site)
+            .collect(Collectors.toSet());
+    return !next.frame().handlesException()
+        && insert.frame().conditions().containsAll(next.frame().conditions())
+        && insert.frame().loops().containsAll(next.frame().loops())
+        && CallStack.before(next.site(), next.frame())
+            .filter(statement -> !earlier.contains(statement.site()))
+            .flatMap(statement -> Syntax.statementsIn(statement).stream())
+            .noneMatch(each -> endsLoop(each) || each instanceof Statement.Continue);
   }
 
   private static boolean leaves(Site loop, Statement.Catch handler) {

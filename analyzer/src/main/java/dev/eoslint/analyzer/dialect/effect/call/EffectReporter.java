@@ -57,9 +57,6 @@ public final class EffectReporter implements CallObserver {
     if (writes && kind.domain() == FailureDomain.RELATIONAL_DATABASE) {
       PendingWrites.add(effect, invocation.state());
     }
-    if (kind.domain() == FailureDomain.RELATIONAL_DATABASE) {
-      StoreLog.runsStatement(invocation);
-    }
     placement.happens(effect, invocation);
     placement.place(() -> Optional.of(verdict.get()), invocation);
   }

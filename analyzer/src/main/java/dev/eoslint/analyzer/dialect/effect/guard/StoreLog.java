@@ -9,13 +9,10 @@ import dev.eoslint.analyzer.facts.CallMeanings.Place;
 import dev.eoslint.analyzer.facts.CallMeanings.UnsavedChange;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.knowledge.names.Guess;
-import dev.eoslint.analyzer.model.Site;
-import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /** Tells the model checker which calls check and write which stores. It answers no call. */
 public final class StoreLog implements CallObserver {
@@ -56,19 +53,6 @@ public final class StoreLog implements CallObserver {
 
   static void insertsUnchecked(CallMeanings.UncheckedInsert how, Invocation insert) {
     tell((meanings, place) -> meanings.insertsUnchecked(place, how), insert);
-  }
-
-  /** Says which of the claims before {@code statement} do not decide whether it runs. */
-  public static void runsStatement(Invocation statement) {
-    Set<Site> claims =
-        Checks.made(statement.state()).stream()
-            .filter(check -> check.kind() == Check.Kind.CLAIM)
-            .map(Check::site)
-            .collect(Collectors.toCollection(HashSet::new));
-    if (!claims.isEmpty()) {
-      Checks.guardsOf(statement).forEach(guard -> claims.remove(guard.check().site()));
-      tell((meanings, place) -> meanings.runsDespite(place, claims), statement);
-    }
   }
 
   private static void tell(BiConsumer<CallMeanings, Place> fact, Invocation call) {

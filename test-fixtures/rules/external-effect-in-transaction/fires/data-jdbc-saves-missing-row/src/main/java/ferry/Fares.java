@@ -1,0 +1,5 @@
+package ferry;
+
+import org.springframework.data.repository.CrudRepository;
+
+interface Fares extends CrudRepository<Fare, String> {}
