@@ -35,7 +35,7 @@ import java.util.stream.Stream;
     since = "0.1.0",
     severity = Severity.WARNING,
     infoIf =
-        "a database write is deduplicated only in another system, a unique key fails a retry that has no other work to do, only a crash gets a retry past a duplicate check, a check could not be confirmed, a call may only undo another, or only a name suggests that a call can be repeated",
+        "a database write is deduplicated only in another system, a unique key fails a retry that has no other work to do, a save needs a row that other code may have made, only a crash gets a retry past a duplicate check, a check could not be confirmed, a call may only undo another, or only a name suggests that a call can be repeated",
     confidence = Confidence.HIGH,
     showsFailure = true,
     showsDuplicate = true,

@@ -106,7 +106,12 @@ public final class Accesses {
           Optional.of(
               new Step.Write(write.map(Step.Write::store).orElse(store), Change.INSERT_UNIQUE));
     }
-    if (seesPositions && check.isPresent() && repetition == Repetition.ABSORBED) {
+    boolean upserts =
+        relational
+            && effect
+                .filter(known -> known.repetition() == Effect.Repetition.SAME_END_STATE)
+                .isPresent();
+    if (seesPositions && (upserts || check.isPresent()) && repetition == Repetition.ABSORBED) {
       write =
           write.map(
               known ->

@@ -79,7 +79,7 @@ public record StoreAccess(
                     UncheckedInserts.note(
                         how, store(), draft.name().stream().toList(), invocation));
       }
-      reporter.writes(Write.of(store(), writeKind(write, judged)), outcome.call(), invocation);
+      reporter.writes(Write.of(store(), writeKind(judged)), outcome.call(), invocation);
     }
   }
 
@@ -105,17 +105,17 @@ public record StoreAccess(
     return StoredReads.placeOf(kind().domain(), Stream.concat(map, keys.stream()).toList());
   }
 
-  private Write.Kind writeKind(WriteDescription write, Judgement judged) {
+  private Write.Kind writeKind(Judgement judged) {
     if (Guess.DELETING_METHOD.matches(invocation.method())) {
       return Write.Kind.DELETE;
     }
-    // Where nothing describes a conflict, a handler shows that the write has a condition.
+    // A handler shows a key or a condition that is not read. An update of MongoDB has neither.
     boolean rejected =
-        write.secondRun().conflict().isPresent() && judged.repetition() != Repetition.SAME_END_STATE
-            ? judged.rejection().isPresent()
-            : DuplicateKeys.areCaught(invocation)
-                && (judged.repetition() != Repetition.SAME_END_STATE
-                    || StoreClient.ofDocuments(invocation) != StoreClient.MONGODB);
+        judged.rejection().isPresent()
+            || (DuplicateKeys.areCaught(invocation)
+                && (judged.repetition() == Repetition.UNDECIDED
+                    || judged.repetition() == Repetition.ADDS_OR_FAILS
+                    || StoreClient.ofDocuments(invocation) != StoreClient.MONGODB));
     return kind().domain() == FailureDomain.NOSQL_DATABASE && rejected
         ? Write.Kind.UNIQUE_ROW
         : Write.Kind.ROW;
