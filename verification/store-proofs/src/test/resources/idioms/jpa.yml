@@ -506,7 +506,7 @@ idioms:
       }
   violation-caught-then-lookup:
     retry: fails
-    throws: UnexpectedRollbackException
+    throws: DataIntegrityViolationException
     server: mysql
     code: |
       try {
