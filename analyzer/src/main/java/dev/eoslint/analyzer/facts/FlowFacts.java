@@ -167,7 +167,7 @@ public final class FlowFacts {
         || (effect.failsOnRetry()
             && shown.stream()
                 .filter(IdempotencyEvidence::accepted)
-                .allMatch(guard -> guard.site().equals(effect.site())));
+                .allMatch(guard -> effect.site().contains(guard.site())));
   }
 
   private static boolean endsWith(List<CallStep> path, List<CallStep> end) {

@@ -26,10 +26,19 @@ record BlockedRetries(FlowCode code, Search search) {
 
   /** Adds what is lost to {@code effect}, if a retry gets to it and fails there. */
   void addTo(Effect effect, Event event, FlowFacts flows) {
+    // A reactive insert is at the site of its own guard, and its effect at the end of the chain.
     UncheckedInsert insert =
-        code.trace()
-            .meanings()
-            .uncheckedInsertAt(Place.of(event.site(), event.frame()))
+        Stream.concat(
+                Stream.of(event.site()), effect.evidence().stream().map(IdempotencyEvidence::site))
+            .filter(event.site()::contains)
+            .flatMap(
+                site ->
+                    code
+                        .trace()
+                        .meanings()
+                        .uncheckedInsertAt(Place.of(site, event.frame()))
+                        .stream())
+            .findFirst()
             .orElse(null);
     if (insert == null || effect.basis() == Basis.UNKNOWN_GUARD || !runsAgain(effect, event)) {
       return;

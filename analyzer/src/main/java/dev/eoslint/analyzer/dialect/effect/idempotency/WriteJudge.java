@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.effect.idempotency;
 
 import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
+import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.model.Effect.Basis;
 import dev.eoslint.analyzer.model.Effect.Repetition;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
@@ -69,7 +70,13 @@ public final class WriteJudge {
   public static boolean runsAgain(Site site, List<IdempotencyEvidence> guards) {
     return guards.stream()
         .filter(IdempotencyEvidence::accepted)
-        .allMatch(guard -> guard.site().equals(site) && OF_VIOLATION.contains(guard.kind()));
+        .allMatch(guard -> isOwn(guard, site) && OF_VIOLATION.contains(guard.kind()));
+  }
+
+  /** A reactive insert takes effect at the end of its chain, as in {@code insert(row).block()}. */
+  private static boolean isOwn(IdempotencyEvidence guard, Site effect) {
+    return guard.site().equals(effect)
+        || (guard.kind() == Kind.REJECTING_INSERT && Syntax.startTogether(guard.site(), effect));
   }
 
   /** Returns whether a retry violates a unique key, and no handler expects that. */

@@ -16,11 +16,13 @@ import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteJudge;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.AbstractValue.Opaque;
+import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.ThirdPartySemantics;
 import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.Sequences;
 import dev.eoslint.analyzer.facts.Rejection;
+import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.Effect.Basis;
@@ -222,6 +224,7 @@ public final class EntityWrites implements ThirdPartySemantics {
       // A reactive client has other exceptions, and is not in the transaction of the thread.
       judged
           .rejection()
+          .filter(how -> target.waits().isEmpty() || !mayRecoverInChain(invocation))
           .map(how -> target.waits().isPresent() ? Rejection.PLAIN : how)
           .ifPresent(how -> UncheckedInserts.note(how, store, written.keyFields(), invocation));
       Write.Kind kind = judged.rejection().isPresent() ? Write.Kind.UNIQUE_ROW : Write.Kind.ROW;
@@ -237,6 +240,15 @@ public final class EntityWrites implements ThirdPartySemantics {
     }
     written.assignIdentifier();
     return returned;
+  }
+
+  /**
+   * The failure of a reactive write is not followed to an operator such as {@code onErrorResume}.
+   */
+  private static boolean mayRecoverInChain(Invocation write) {
+    return write.frame().entered().stream()
+        .flatMap(method -> CallStack.partsOf(method, Expression.Call.class))
+        .anyMatch(call -> startsWith(call.name(), "onError", "onFailure"));
   }
 
   private AbstractValue delete(Target target, Optional<JavaType> entity, Invocation invocation) {
