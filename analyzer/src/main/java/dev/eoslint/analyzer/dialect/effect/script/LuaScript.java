@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Finds a command in a Lua script that adds something each time, with no check that could stop it.
@@ -15,6 +16,7 @@ import java.util.regex.Pattern;
 @TextParser
 final class LuaScript {
   private static final Set<String> ADDING = ApiTables.names("redis-adding-commands");
+  private static final Set<String> RESETTING = Set.of("DEL", "UNLINK", "LREM");
   private static final Set<String> WITHOUT_MARK = ApiTables.names("redis-commands-without-mark");
 
   private static final Pattern TEXT_OR_COMMENT =
@@ -31,6 +33,9 @@ final class LuaScript {
       Pattern.compile("\\b(?:if|elseif|while|for|until|and|or|assert)\\b");
   private static final Pattern EQUALITY = Pattern.compile("[=~]=\\s*+(?!nil|false)");
   private static final Pattern FUNCTION = Pattern.compile("\\bfunction\\b");
+
+  private static final Pattern ASSIGNED = Pattern.compile("\\b(\\w++)\\s*+$");
+  private static final Pattern WORD_BREAK = Pattern.compile("\\W++");
 
   private record Command(String name, boolean answers, int start, int end) {}
 
@@ -63,6 +68,8 @@ final class LuaScript {
         .filter(
             command ->
                 adds(command)
+                    && !replaces(command)
+                    && !addsAnswerOfWrite(command)
                     && !mayBeCheck(command)
                     && (!mayBeGuarded(command) || onlyTestsAmounts()))
         .map(Command::name)
@@ -101,5 +108,45 @@ final class LuaScript {
     return commands.stream().filter(each -> !WITHOUT_MARK.contains(each.name())).count() == 1
         && (code.contains("<") || code.contains(">"))
         && !EQUALITY.matcher(code).find();
+  }
+
+  /** A script may clear a key and fill it anew, or move an element to the front of its list. */
+  private boolean replaces(Command command) {
+    return commands.stream()
+        .anyMatch(
+            earlier ->
+                earlier.start() < command.start()
+                    && RESETTING.contains(earlier.name())
+                    && keyOf(earlier).equals(keyOf(command)));
+  }
+
+  /** The amount may be what SADD has answered, which is 0 in a retry. */
+  private boolean addsAnswerOfWrite(Command command) {
+    return command.name().contains("CRBY")
+        && commands.stream()
+            .filter(
+                earlier ->
+                    earlier.answers()
+                        && earlier.start() < command.start()
+                        && !adds(earlier)
+                        && !WITHOUT_MARK.contains(earlier.name()))
+            .flatMap(earlier -> ASSIGNED.matcher(code).region(0, earlier.start()).results())
+            .anyMatch(
+                variable ->
+                    WORD_BREAK
+                        .splitAsStream(argumentsOf(command))
+                        .anyMatch(variable.group(1)::equals));
+  }
+
+  private List<String> keyOf(Command command) {
+    return Stream.of(argumentsOf(command).split(",", -1))
+        .skip(1)
+        .limit(1)
+        .map(String::strip)
+        .toList();
+  }
+
+  private String argumentsOf(Command command) {
+    return code.substring(command.end(), Math.max(command.end(), code.indexOf(')', command.end())));
   }
 }
