@@ -5,13 +5,16 @@ import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteJudge;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteOperation;
 import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.Value;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Describes a statement for Cassandra, where an insert replaces the row with its primary key. */
@@ -44,7 +47,7 @@ record CqlWrite(SqlWrite sql, Invocation call) {
   private WriteDescription ofOne() {
     List<String> columns = sql.statement().row().columns();
     if (!sql.shape().inserts() || columns.isEmpty()) {
-      return sql.describe(call);
+      return newKeyOfUpdate().map(CqlWrite::under).orElseGet(() -> sql.describe(call));
     } else if (columns.contains("")) {
       return WriteDescription.unknown(Effect.Basis.SEEMS_REPEATABLE);
     } else if (holdKey(columns)) {
@@ -72,6 +75,29 @@ record CqlWrite(SqlWrite sql, Invocation call) {
             && columns.stream().anyMatch(column -> originsOf(column).changesOnRetry())
         ? WriteDescription.unknown(Effect.Basis.SEEMS_REPEATABLE)
         : under(key);
+  }
+
+  /**
+   * An update without {@code IF} creates its row, and all that follows {@code WHERE} is the key.
+   */
+  private Optional<ValueOrigins> newKeyOfUpdate() {
+    String text =
+        sql.draft().sql().flatMap(AbstractValue::text).orElse("").strip().toUpperCase(Locale.ROOT);
+    int where = text.lastIndexOf("WHERE");
+    if (!text.startsWith("UPDATE") || where < 0 || text.contains("IF ")) {
+      return Optional.empty();
+    }
+    return LongStream.rangeClosed(markersIn(text.substring(0, where)) + 1, markersIn(text))
+        .mapToObj(Long::toString)
+        .flatMap(position -> sql.draft().parameter(position).stream())
+        .filter(value -> value.asValue() instanceof Value.Random)
+        .map(value -> ValueOrigins.of(value, call.state()))
+        .filter(ValueOrigins::changesOnRetry)
+        .findFirst();
+  }
+
+  private static long markersIn(String text) {
+    return text.chars().filter(each -> each == '?').count();
   }
 
   private static WriteDescription under(ValueOrigins key) {

@@ -14,6 +14,7 @@ import dev.eoslint.analyzer.ir.Expression;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -43,8 +44,7 @@ record RowMaps(Invocation call) {
   /** Gives an insert of unknown columns those of the row, with their values. */
   void complete(Draft draft) {
     Matcher insert =
-        (call.isOn(SIMPLE_INSERT) ? NO_COLUMNS : UNKNOWN_COLUMNS)
-            .matcher(draft.sql().map(sql -> SqlWrite.text(sql.asValue())).orElse(""));
+        (call.isOn(SIMPLE_INSERT) ? NO_COLUMNS : UNKNOWN_COLUMNS).matcher(textOf(draft));
     Map<String, AbstractValue> row = insert.matches() ? row() : Map.of();
     if (!row.isEmpty()) {
       row.forEach((column, value) -> draft.parameter(CallObjects.constant(column), value));
@@ -91,5 +91,18 @@ record RowMaps(Invocation call) {
           .forEach(entry -> row.put(entry.getKey(), entry.getValue().value()));
     }
     return row.keySet().stream().allMatch(COLUMN.asMatchPredicate()) ? row : Map.of();
+  }
+
+  /** A builder loses its text when its last comma is cut off. For Cassandra, the verb is enough. */
+  private String textOf(Draft draft) {
+    String text = draft.sql().map(sql -> SqlWrite.text(sql.asValue())).orElse("");
+    boolean inserts =
+        CqlBuilders.isOfDriver(call)
+            && text.indexOf(SqlClassifier.HOLE) == 0
+            && Syntax.methodAround(call.site(), call.frame()).stream()
+                .flatMap(method -> CallStack.partsOf(method, Expression.Literal.class))
+                .anyMatch(
+                    literal -> literal.text().toUpperCase(Locale.ROOT).startsWith("INSERT INTO"));
+    return inserts ? "INSERT INTO # (#) VALUES (?)".replace('#', SqlClassifier.HOLE) : text;
   }
 }
