@@ -4,6 +4,7 @@ package dev.eoslint.analyzer.model;
  * A method that a Kafka transaction would call if the configuration selected its bean.
  *
  * @param name its class and its own name
+ * @param mayBeSelected whether production is likely to have other settings than the repository
  */
 @Internal
-public record SwitchedOffCall(Site site, String name) {}
+public record SwitchedOffCall(Site site, String name, boolean mayBeSelected) {}

@@ -60,7 +60,9 @@ record Strategies(Interpreter interpreter) {
   /** Narrows the local variables of a condition that has had this outcome. */
   void assume(Expression condition, boolean outcome, ExecutionContext at) {
     List<Expression> parts = mayChoose(at) ? Syntax.partsOf(condition) : List.of();
-    if (parts.stream().noneMatch(Expression.Call.class::isInstance)
+    if (parts.stream()
+            .noneMatch(
+                part -> part instanceof Expression.Call || part instanceof Expression.InstanceOf)
         || parts.stream().anyMatch(part -> part.assigned().isPresent())) {
       return;
     }
@@ -177,6 +179,7 @@ record Strategies(Interpreter interpreter) {
 
   private Optional<AbstractValue> oneOf(List<TypeSymbol> beans, State state) {
     return beans.stream()
+        .filter(any -> !SwitchedOffBeans.areStubs(beans))
         .map(type -> interpreter.symbolicInputs().singleton(type, state))
         .reduce(AbstractValue::join);
   }

@@ -54,7 +54,11 @@ final class TypeTests {
   private static Optional<TypeSymbol> classOf(AbstractValue value, State state) {
     return state
         .object(value, Instance.class)
-        .filter(object -> object.creation().isPresent())
+        .filter(object -> object.creation().isPresent() || isLeaf(object.type()))
         .map(Instance::type);
+  }
+
+  private static boolean isLeaf(TypeSymbol type) {
+    return type.isConcreteClass() && type.project().subtypesOf(type).findAny().isEmpty();
   }
 }

@@ -5,11 +5,16 @@ import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
 import dev.eoslint.analyzer.engine.state.Sequences;
 import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.TreeWalk;
+import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Models the constructors and static methods that create lists, sets, streams and collectors, such
@@ -42,7 +47,8 @@ final class CollectionFactories {
       return LibraryName.MODELED_COLLECTION_CLASS.matches(type)
           ? Optional.of(invocation.state().reference(changeable(copied(invocation), type)))
           : Optional.empty();
-    } else if (LibraryName.COLLECTION_FACTORY.matches(called)) {
+    } else if (LibraryName.COLLECTION_FACTORY.matches(called)
+        || (called.equals("java.util.EnumSet.of") && isOnlyAsked(invocation))) {
       return Optional.of(ofElements(called, invocation));
     } else if (COPIES.contains(called)) {
       Sequence copy = copied(invocation);
@@ -110,7 +116,7 @@ final class CollectionFactories {
       }
     }
     return state.reference(
-        factory.equals("java.util.Set.of") && made.fixed() && made.elements().size() > 1
+        factory.endsWith("Set.of") && made.fixed() && made.elements().size() > 1
             ? made.as(Sequence.Shape.IMMUTABLE_SET)
             : made);
   }
@@ -140,5 +146,33 @@ final class CollectionFactories {
   private static boolean isCapacity(AbstractValue argument) {
     return argument instanceof AbstractValue.Scalar
         || argument.typeIfOpaque().filter(type -> NUMBERS.contains(type.name())).isPresent();
+  }
+
+  /**
+   * A set is as good as immutable if code only calls {@code contains} on it, at once or through a
+   * private field.
+   */
+  private static boolean isOnlyAsked(Invocation creation) {
+    TypeDeclaration owner = creation.frame().type().declaration();
+    Set<Site> asked =
+        TreeWalk.find(Expression.Call.class, owner)
+            .filter(call -> call.name().equals("contains"))
+            .flatMap(call -> call.scope().stream())
+            .map(Expression::site)
+            .collect(Collectors.toSet());
+    return asked.contains(creation.site())
+        || owner.fields().stream()
+            .filter(
+                field ->
+                    field.modifiers().contains("private")
+                        && field
+                            .initialiser()
+                            .map(Expression::site)
+                            .equals(Optional.of(creation.site())))
+            .anyMatch(
+                field ->
+                    TreeWalk.find(Expression.class, owner)
+                        .filter(use -> use.lastName().equals(Optional.of(field.name())))
+                        .allMatch(use -> asked.contains(use.site())));
   }
 }

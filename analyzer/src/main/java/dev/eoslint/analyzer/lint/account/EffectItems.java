@@ -76,6 +76,12 @@ record EffectItems(KafkaApplication application, MainFindings findings) {
   }
 
   private static CheckedItem ofSwitchedOff(SwitchedOffCall call) {
+    if (call.mayBeSelected()) {
+      return Items.EFFECTS.notChecked(
+          call.site(),
+          "'%s' was not checked, since no setting in view selects its bean.".formatted(call.name()),
+          "If production selects it, name those settings under 'configuration' in .eoslint.yml.");
+    }
     return Items.EFFECTS.setAside(
         call.site(), "'%s' does not run, since nothing selects its bean.".formatted(call.name()));
   }

@@ -84,6 +84,14 @@ final class BackingOff {
         .reduce(Match.YES, Match::and);
   }
 
+  /** Returns whether {@code bean} is only made if there is no other of {@code type}. */
+  static boolean yieldsTo(TypeSymbol type, Bean bean) {
+    return bean.method().declaration().annotations().stream()
+        .filter(each -> each.simpleName().equals(ON_MISSING_BEAN))
+        .flatMap(condition -> wanted(condition, bean))
+        .anyMatch(Optional.of(type.qualifiedName())::equals);
+  }
+
   private static Stream<TypeSymbol> owners(Bean bean) {
     return Stream.iterate(
             Optional.of(bean.method().owner()),

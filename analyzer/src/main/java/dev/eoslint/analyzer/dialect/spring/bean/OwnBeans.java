@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.dialect.spring.bean;
 
 import dev.eoslint.analyzer.dialect.inject.AnnotationValue;
 import dev.eoslint.analyzer.dialect.inject.SingletonBeans;
+import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -55,6 +56,7 @@ record OwnBeans(SpringBeans beans, InjectionPoint point, TypeSymbol type) {
     }
     return only(primaries())
         .filter(each -> !isConditional(each))
+        .or(this::beforeFallbacks)
         .or(this::decorated)
         .or(this::namesake);
   }
@@ -74,6 +76,19 @@ record OwnBeans(SpringBeans beans, InjectionPoint point, TypeSymbol type) {
                     !isConditional(each)
                         && !each.equals(point.owner())
                         && SingletonBeans.contains(each))
+        : Optional.empty();
+  }
+
+  /** Spring registers scanned classes before bean methods, so these find the class and back off. */
+  private Optional<TypeSymbol> beforeFallbacks() {
+    return !made().isEmpty() && made().stream().allMatch(bean -> BackingOff.yieldsTo(type, bean))
+        ? only(components().filter(Components::mayInclude).toList())
+            .filter(
+                each ->
+                    !isConditional(each)
+                        && !each.equals(point.owner())
+                        && SingletonBeans.contains(each)
+                        && beans.activation().mayBeBean(each))
         : Optional.empty();
   }
 
@@ -133,7 +148,10 @@ record OwnBeans(SpringBeans beans, InjectionPoint point, TypeSymbol type) {
   private boolean isConditional(TypeSymbol component) {
     return component.declaration().annotations().stream()
         .filter(annotation -> LibraryName.BEAN_CONDITION.matches(annotation.simpleName()))
-        .anyMatch(condition -> !beans.activation().isMet(condition, component));
+        .anyMatch(
+            condition ->
+                Guess.STUB_TYPE.matches(component.declaration().name())
+                    || !beans.activation().isMet(condition, component));
   }
 
   private static boolean answersTo(TypeSymbol component, String name) {
