@@ -143,6 +143,10 @@ final class Losses {
    */
   Blame blameFor(Step step, int record, History history) {
     Blame blame = new Diagnosis(history, step, record).ofLoss();
+    if (blame.cause() == Cause.MARKED_EARLY
+        && history.events().stream().filter(History.is(Kind.DELIVERED, record)).count() == 1) {
+      blame = new Diagnosis(withoutReadsOfOwnRows(history, record), step, record).ofLoss();
+    }
     if (blame.cause() == Cause.HAND_OFF) {
       return new Blame(
           blame.cause(),
@@ -278,5 +282,20 @@ final class Losses {
                 ? other.action() instanceof Step.Send instead
                     && instead.topic().equals(send.topic())
                 : other.action().getClass().equals(missing.action().getClass())));
+  }
+
+  /**
+   * A lookup that finds its row even without a fault, as one for the response does, skips nothing.
+   */
+  private History withoutReadsOfOwnRows(History history, int record) {
+    Set<Site> reads =
+        runner.run(scenario.withoutFaults()).events().stream()
+            .filter(History.is(Kind.FOUND, record))
+            .map(RunEvent::site)
+            .collect(Collectors.toSet());
+    return new History(
+        history.events().stream()
+            .filter(event -> event.kind() != Kind.FOUND || !reads.contains(event.site()))
+            .toList());
   }
 }

@@ -318,6 +318,7 @@ final class Evaluator {
     Val condition = evaluate(choice.condition(), at);
     Boolean known = Decisions.known(condition);
     known = known == null ? branch.decided() : known;
+    known = known == null ? Response.outcomeAfterSuccess(choice.condition()) : known;
     return known == null
         ? both(choice, (Data) condition, at)
         : evaluate(known ? choice.then() : choice.otherwise(), at);

@@ -11,7 +11,6 @@ import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.Val;
 import dev.eoslint.analyzer.checker.value.Val.Rec;
 import dev.eoslint.analyzer.knowledge.names.Guess;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -133,8 +132,20 @@ final class Lookups {
     return !check.marks().isEmpty()
         && !assigned.isEmpty()
         && (check.byState()
-            ? Collections.disjoint(check.marks(), assigned)
+            ? row.columns().entrySet().stream()
+                .filter(column -> check.marks().contains(column.getKey()))
+                .allMatch(column -> retiresOnlySome(column.getKey(), column.getValue()))
             : assigned.containsAll(check.marks()));
+  }
+
+  /**
+   * An open condition around {@code setSent(true)} tends to test for success, and one around {@code
+   * setActive(false)} for failure.
+   */
+  private static boolean retiresOnlySome(String column, Val value) {
+    return value instanceof Data data
+        && data.is(Data.PERHAPS)
+        && Guess.IN_SERVICE_FLAG.matches(column);
   }
 
   private static boolean mayMean(Step lookup, List<List<Val>> operands, Row row) {

@@ -1,11 +1,14 @@
 package dev.eoslint.analyzer.checker.machine;
 
+import dev.eoslint.analyzer.checker.program.Op;
 import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.Failure;
 import dev.eoslint.analyzer.checker.value.Publisher;
 import dev.eoslint.analyzer.checker.value.Thrown;
 import dev.eoslint.analyzer.checker.value.Val;
+import dev.eoslint.analyzer.engine.witness.Origin;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A simulated HTTP response from a client that does not throw on an error status, so that the
@@ -13,6 +16,20 @@ import java.util.List;
  */
 record Response(boolean successful, Data body) implements Val.Composite {
   private static final String ERROR = "WebClientResponseException";
+
+  /**
+   * Returns how a test of the status comes out for a request that has not failed; {@code null} for
+   * other conditions.
+   */
+  static @Nullable Boolean outcomeAfterSuccess(Op condition) {
+    if (condition instanceof Op.Operator not && not.operator().equals("!")) {
+      Boolean inner = outcomeAfterSuccess(not.left());
+      return inner == null ? null : !inner;
+    }
+    return condition instanceof Op.Call test && test.method().equals("is2xxSuccessful")
+        ? true
+        : null;
+  }
 
   Val answer(String method) {
     return switch (method) {

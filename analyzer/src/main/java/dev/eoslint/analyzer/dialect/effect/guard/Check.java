@@ -83,9 +83,14 @@ public record Check(
    * query may have another name for a field, so one that is named like a status always can.
    */
   boolean selectsBy(String name) {
+    // A bare name such as findPendingJobs stands for a query that is written elsewhere.
+    boolean hidesCriteria =
+        condition.strip().chars().allMatch(Character::isJavaIdentifierPart)
+            && !condition.contains("By");
     String words = Words.joined(condition);
     String field = Store.normalised(name.startsWith("is") ? name.substring(2) : name);
-    return kind == Kind.STATE_LOOKUP && (words.contains(field) || IdempotencyNames.isStatus(name));
+    return kind == Kind.STATE_LOOKUP
+        && (hidesCriteria || words.contains(field) || IdempotencyNames.isStatus(name));
   }
 
   boolean readsSameRowAs(Check other) {

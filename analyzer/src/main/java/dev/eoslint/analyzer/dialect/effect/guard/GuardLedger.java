@@ -172,7 +172,8 @@ public final class GuardLedger {
             && check.kind() == Check.Kind.LOOKUP
             && check.column().isEmpty()
             && check.store().equals(Store.of(FailureDomain.RELATIONAL_DATABASE, ""));
-    boolean holds = !vague && stopsRetry(guard, write -> write.runsWith(effect));
+    boolean holds =
+        !vague && !guard.testsLimit(effect) && stopsRetry(guard, write -> write.runsWith(effect));
     if (!holds && (guard.found().orElse(true) || check.column().isPresent())) {
       return Optional.empty();
     }
