@@ -140,6 +140,7 @@ final class Calls {
     result = result.isPresent() ? result : Decorated.call(call, machine);
     result = result.isPresent() ? result : OutgoingMessage.call(call, machine);
     result = result.isPresent() ? result : machine.loadedRows.onCollection(call);
+    result = result.isPresent() ? result : machine.loadedRows.onUntyped(call);
     result = result.isPresent() ? result : builtIn(call);
     result = result.isPresent() ? result : Exchange.of(call);
     result = result.isPresent() ? result : machine.jdbc.call(call);

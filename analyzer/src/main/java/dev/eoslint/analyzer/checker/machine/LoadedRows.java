@@ -175,6 +175,48 @@ final class LoadedRows {
     return Optional.empty();
   }
 
+  /**
+   * Answers a getter or {@code equals} on what an earlier delivery has stored, where its class is
+   * not known, as for the values of a Redis hash.
+   */
+  Optional<Val> onUntyped(LibraryCall call) {
+    Val receiver = call.receiver();
+    if (receiver != null && call.method().equals("equals")) {
+      return holds(receiver, call.argument(0)) || holds(call.argument(0), receiver)
+          ? Optional.of(Val.TRUE)
+          : Optional.empty();
+    }
+    return receiver instanceof Data entity && isFound(entity) && call.arguments().isEmpty()
+        ? columnsOf(entity).entrySet().stream()
+            .filter(
+                column ->
+                    column.getKey().equals(call.method())
+                        || call.method().equalsIgnoreCase("get" + column.getKey()))
+            .map(Map.Entry::getValue)
+            .findFirst()
+        : Optional.empty();
+  }
+
+  private boolean holds(Val stored, Val wanted) {
+    if (!(stored instanceof Data value && isFound(value))) {
+      return false;
+    }
+    Data part = Data.of("", wanted);
+    Row row =
+        machine.lookups.read(
+            keyOf(loaded.getOrDefault(value.symbol(), ""), value), machine.durable);
+    return row != null
+        && row.columns().isEmpty()
+        && part.records() == value.records()
+        && !part.is(Data.RANDOM | Data.LOAD)
+        && part.fields() != 0
+        && (part.fields() & ~row.fields()) == 0;
+  }
+
+  private boolean isFound(Data answer) {
+    return answer.is(Data.YES) && !answer.is(Data.SCALAR) && isLoaded(answer);
+  }
+
   void setColumn(Data entity, Slot field, Val value) {
     if (field.isTransient()) {
       unsaved.add(field.name());

@@ -26,7 +26,7 @@ record Response(boolean successful, Data body) implements Val.Composite {
       Boolean inner = outcomeAfterSuccess(not.left());
       return inner == null ? null : !inner;
     }
-    return condition instanceof Op.Call test && test.method().equals("is2xxSuccessful")
+    return (condition instanceof Op.Call test && test.method().equals("is2xxSuccessful"))
         ? true
         : null;
   }

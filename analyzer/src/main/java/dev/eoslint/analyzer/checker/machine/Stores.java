@@ -189,6 +189,7 @@ final class Stores {
         .removeIf(
             value ->
                 !(value instanceof Data
+                    || value instanceof Rec
                     || value instanceof Val.Literal
                     || value instanceof Val.Num
                     || value instanceof Val.Offset));

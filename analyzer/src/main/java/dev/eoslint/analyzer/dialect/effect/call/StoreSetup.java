@@ -56,6 +56,7 @@ public final class StoreSetup implements CallObserver {
   /** Since Spring Boot 2.3, an annotation alone creates no index in MongoDB. */
   public boolean mayCreateIndexes() {
     return sets(LibraryName.INDEX_CREATION_SETTING)
+        || hasUnseenSettings()
         || module
             .project()
             .mentions(
@@ -72,7 +73,13 @@ public final class StoreSetup implements CallObserver {
 
   /** Hibernate generates the schema if it is told to, and by default in an embedded database. */
   public boolean mayCreateConstraints() {
-    return sets(LibraryName.SCHEMA_GENERATION_SETTING) || !sets(LibraryName.JDBC_URL);
+    return sets(LibraryName.SCHEMA_GENERATION_SETTING)
+        || hasUnseenSettings()
+        || !sets(LibraryName.JDBC_URL);
+  }
+
+  private boolean hasUnseenSettings() {
+    return !module.configurations().springEnvironment().complete();
   }
 
   private boolean findPostgresql() {
