@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.checker.library;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.Val;
 import dev.eoslint.analyzer.checker.value.Val.Num;
 import org.jspecify.annotations.Nullable;
@@ -114,10 +115,16 @@ final class Tables {
   private static Val lookUp(Table self, Val present, Val absent, LibraryCall call) {
     Val key = call.argument(0);
     if (!self.has(key)) {
-      return Operands.mayBeAmong(key, self.keys()) ? call.derived() : absent;
+      return Operands.mayBeAmong(key, self.keys()) ? unknownEntry(call) : absent;
     }
     Operands.found(call, key);
     return present;
+  }
+
+  /** What the key of one record finds is that record's, even if the map holds a whole batch. */
+  private static Val unknownEntry(LibraryCall call) {
+    int records = Data.of("", call.argument(0)).records();
+    return records == 0 ? call.derived() : call.derived().withRecords(records);
   }
 
   private static void store(Table self, Val key, Val value, LibraryCall call) {
