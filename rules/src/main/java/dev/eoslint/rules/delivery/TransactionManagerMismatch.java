@@ -84,7 +84,7 @@ public final class TransactionManagerMismatch implements Rule {
             "@Transactional names no manager, but both the database and Kafka have one.")
         .withWhy("Neither is primary, so each call throws NoUniqueBeanDefinitionException.")
         .withFix(
-            "Mark the database's manager @Primary, or name its bean in each annotation, as in Spring's @Transactional(\"transactionManager\").");
+            "Name the database manager's bean, as in Spring's @Transactional(\"transactionManager\"). If you declare that bean, @Primary on it covers all annotations.");
   }
 
   private static Problem misnamed(DeliveryHazard.MisnamedManager bean) {
