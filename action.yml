@@ -11,6 +11,8 @@ inputs:
     description: The application's jars, as for --classpath, such as @target/classpath.txt.
   fail-on:
     description: error, warning, info or never. Defaults to the settings file, or else warning.
+  fail-on-stale-baseline:
+    description: true to fail if the baseline needs pruning. Otherwise the settings file decides.
   min-severity:
     description: info, warning or error. Lower findings are not looked for. Defaults to the settings file, or else info.
   strict:
@@ -39,6 +41,7 @@ runs:
         INPUT_CHANGED_SINCE: ${{ inputs.changed-since }}
         INPUT_CLASSPATH: ${{ inputs.classpath }}
         INPUT_FAIL_ON: ${{ inputs.fail-on }}
+        INPUT_FAIL_ON_STALE_BASELINE: ${{ inputs.fail-on-stale-baseline }}
         INPUT_MIN_SEVERITY: ${{ inputs.min-severity }}
         INPUT_STRICT: ${{ inputs.strict }}
         INPUT_SARIF_FILE: ${{ inputs.sarif-file }}

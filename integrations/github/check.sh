@@ -2,6 +2,19 @@
 # The step of action.yml: logs the findings, annotates them, writes the job summary and exits as eoslint does.
 set -euo pipefail
 
+# add_flag NAME VALUE: passes an input as the flag of the same name.
+add_flag() {
+  case $2 in
+    true | True | TRUE) arguments+=("--$1") ;;
+    false | False | FALSE) ;;
+    *)
+      echo "::error::The input '$1' must be true or false."
+      echo 'exit-code=2' >>"$GITHUB_OUTPUT"
+      exit 2
+      ;;
+  esac
+}
+
 summary=$(mktemp "$RUNNER_TEMP/eoslint-XXXXXX")
 annotations=$(mktemp "$RUNNER_TEMP/eoslint-XXXXXX")
 arguments=(--require-compiled --format=text "--format=github=$annotations" "--format=markdown=$summary")
@@ -10,15 +23,8 @@ arguments=(--require-compiled --format=text "--format=github=$annotations" "--fo
 [[ -z ${INPUT_FAIL_ON:-} ]] || arguments+=("--fail-on=$INPUT_FAIL_ON")
 [[ -z ${INPUT_MIN_SEVERITY:-} ]] || arguments+=("--min-severity=$INPUT_MIN_SEVERITY")
 [[ -z ${INPUT_SARIF_FILE:-} ]] || arguments+=("--format=sarif=$INPUT_SARIF_FILE")
-case ${INPUT_STRICT:-false} in
-  true | True | TRUE) arguments+=(--strict) ;;
-  false | False | FALSE) ;;
-  *)
-    echo "::error::The input 'strict' must be true or false."
-    echo 'exit-code=2' >>"$GITHUB_OUTPUT"
-    exit 2
-    ;;
-esac
+add_flag strict "${INPUT_STRICT:-false}"
+add_flag fail-on-stale-baseline "${INPUT_FAIL_ON_STALE_BASELINE:-false}"
 while read -r argument; do
   [[ -z $argument ]] || arguments+=("$argument")
 done <<<"${INPUT_ARGUMENTS:-}"

@@ -30,5 +30,6 @@ jobs:
       # - run: ./gradlew classes
       - uses: YOUR-ORG/eoslint@YOUR-TAG
         with:
+          fail-on-stale-baseline: true
           # Empty on a push, which reports all findings.
           changed-since: ${{ github.base_ref && format('origin/{0}', github.base_ref) }}

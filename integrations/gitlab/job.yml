@@ -15,7 +15,7 @@ eoslint:
     # - ./gradlew classes
     - curl --fail --silent --show-error --location --output eoslint.jar "$EOSLINT_JAR_URL"
     - >-
-      java -jar eoslint.jar check --require-compiled --format text
+      java -jar eoslint.jar check --require-compiled --fail-on-stale-baseline --format text
       --format gitlab=gl-code-quality-report.json --format junit=eoslint-junit.xml $EOSLINT_ARGUMENTS
   artifacts:
     when: always

@@ -232,7 +232,9 @@ final class CheckCommand implements Command {
       return ExitCode.FAULT;
     }
     boolean failsOnGaps = settings.failOnGaps() && !result.coverage().failingGaps().isEmpty();
-    return settings.failOn().isReachedBy(result) || failsOnGaps
+    return settings.failOn().isReachedBy(result)
+            || failsOnGaps
+            || !result.known().failingEntries().isEmpty()
         ? ExitCode.FINDINGS
         : ExitCode.CLEAN;
   }

@@ -5,7 +5,9 @@ import java.util.List;
 /** What the exit code of the command means; the same for every output format. */
 enum ExitCode {
   CLEAN(0, "No finding at or above the failing level."),
-  FINDINGS(1, "Findings at or above the failing level, or coverage gaps with --fail-on-gaps."),
+  FINDINGS(
+      1,
+      "Findings at or above the failing level, coverage gaps with --fail-on-gaps, or stale entries with --fail-on-stale-baseline."),
   USAGE(2, "Invalid command line, settings, baseline or Git revision."),
   FAULT(3, "A file could not be analyzed or a report could not be written. Overrides 1."),
   NO_SHUTDOWN(1, "The editor left without shutting the language server down.");

@@ -19,6 +19,7 @@ import dev.eoslint.reports.ReportFiles;
 import dev.eoslint.reports.ReportFormat;
 import dev.eoslint.reports.ReportNotWritable;
 import dev.eoslint.reports.ReportOptions;
+import dev.eoslint.reports.StaleBaselineFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -211,6 +212,6 @@ record GradleCheck(GradleValues values, Supplier<Linter> linter, Surroundings su
       return Optional.of(
           "eoslint could not check everything, and 'failOnGaps' is set: see the coverage gaps above.");
     }
-    return Optional.empty();
+    return StaleBaselineFailure.inGradle(result);
   }
 }

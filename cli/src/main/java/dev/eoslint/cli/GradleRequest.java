@@ -85,6 +85,7 @@ record GradleRequest(GradleValues values, Supplier<Linter> linter, Surroundings 
     LintSettings all = values.truth("includeTests").map(inFile::withIncludeTests).orElse(inFile);
     all = values.truth("strict").map(all::withStrict).orElse(all);
     all = values.truth("failOnGaps").map(all::withFailOnGaps).orElse(all);
+    all = values.truth("failOnStaleBaseline").map(all::withFailOnStaleBaseline).orElse(all);
     all = values.truth("failOnUnchecked").map(all::withFailOnUnchecked).orElse(all);
     all = word("failOn", FailingLevel.words(), FailingLevel::of).map(all::withFailOn).orElse(all);
     all =

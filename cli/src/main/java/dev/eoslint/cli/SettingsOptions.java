@@ -41,6 +41,11 @@ final class SettingsOptions {
           "fail-on-gaps",
           "Exit with code 1 if a whole file or Kafka client could not be checked, as with an unsupported language, framework or version.");
 
+  private static final Option FAIL_ON_STALE_BASELINE =
+      Usage.flag(
+          "fail-on-stale-baseline",
+          "Exit with code 1 if the baseline needs pruning, as after a fix or a rename.");
+
   private static final Option FAIL_ON_UNCHECKED =
       Usage.flag(
           "fail-on-unchecked",
@@ -94,6 +99,7 @@ final class SettingsOptions {
           EXCLUDE,
           FAIL_ON,
           FAIL_ON_GAPS,
+          FAIL_ON_STALE_BASELINE,
           FAIL_ON_UNCHECKED,
           IGNORE,
           INCLUDE_TESTS,
@@ -107,11 +113,13 @@ final class SettingsOptions {
   static final Usage.Section SECTION = sectionWithout();
 
   /** Those that decide what is found, for a command that findings do not fail. */
-  static final Usage.Section ANALYSIS_SECTION = sectionWithout(FAIL_ON, FAIL_ON_GAPS);
+  static final Usage.Section ANALYSIS_SECTION =
+      sectionWithout(FAIL_ON, FAIL_ON_GAPS, FAIL_ON_STALE_BASELINE);
 
   /** Those of a command that shows verdicts, which need the whole analysis. */
   static final Usage.Section VERDICT_SECTION =
-      sectionWithout(FAIL_ON, FAIL_ON_GAPS, FAIL_ON_UNCHECKED, MIN_SEVERITY);
+      sectionWithout(
+          FAIL_ON, FAIL_ON_GAPS, FAIL_ON_STALE_BASELINE, FAIL_ON_UNCHECKED, MIN_SEVERITY);
 
   private final Arguments arguments;
 
@@ -159,6 +167,9 @@ final class SettingsOptions {
     }
     if (arguments.has(FAIL_ON_GAPS)) {
       all = all.withFailOnGaps(true);
+    }
+    if (arguments.has(FAIL_ON_STALE_BASELINE)) {
+      all = all.withFailOnStaleBaseline(true);
     }
     if (arguments.has(FAIL_ON_UNCHECKED)) {
       all = all.withFailOnUnchecked(true);

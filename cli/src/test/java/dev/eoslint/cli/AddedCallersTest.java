@@ -123,13 +123,4 @@ final class AddedCallersTest {
 
     assertThat(project.findings(GATE, SINCE, "backend/hires")).isEmpty();
   }
-
-  @Test
-  void baselineAcceptsTheCallForEveryListener() throws IOException {
-    project.run("baseline");
-    addListener(project, RENTALS, "Upgrades", CHARGE);
-
-    assertThat(project.findings(GATE)).isEmpty();
-    assertThat(project.findings(GATE, SINCE)).isEmpty();
-  }
 }

@@ -63,6 +63,15 @@ final class GradleRunTest {
   }
 
   @Test
+  void staleBaselineFailsOnRequest() throws IOException {
+    run("baseline");
+    project.write(ScratchProject.RELAY, "class Relay {}");
+    assertThat(run("check")).isEmpty();
+    assertThat(run("check", "failOnStaleBaseline=true").orElseThrow())
+        .contains("eoslintBaseline --prune");
+  }
+
+  @Test
   void laterCheckOfABuildFailsOnAFindingWithoutPrintingItAgain() throws IOException {
     String header = "warning [" + ScratchProject.HARDCODED + "]";
     assertThat(run("check", "formats=github")).isPresent();

@@ -52,6 +52,12 @@ public abstract class CheckTask extends EoslintTask {
     override("noBaseline", value);
   }
 
+  /** Fails if the baseline needs pruning. */
+  @Option(option = "fail-on-stale-baseline", description = "Fails if the baseline needs pruning.")
+  public void useFailOnStaleBaseline(boolean value) {
+    override("failOnStaleBaseline", value);
+  }
+
   /** Also warns on weaker evidence. */
   @Option(option = "strict", description = "Also warns on weaker evidence.")
   public void useStrict(boolean value) {

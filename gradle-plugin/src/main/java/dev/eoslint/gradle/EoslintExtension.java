@@ -62,6 +62,9 @@ public interface EoslintExtension {
   /** Whether a coverage gap that is not advisory fails the build. */
   Property<Boolean> getFailOnGaps();
 
+  /** Whether a baseline that needs pruning fails the build. */
+  Property<Boolean> getFailOnStaleBaseline();
+
   /** Whether what one of the four main checks could not decide is an error. */
   Property<Boolean> getFailOnUnchecked();
 

@@ -22,6 +22,7 @@ final class ExtensionLines {
     lines.addIfSet("changedSince", extension.getChangedSince());
     lines.addIfSet("failOn", extension.getFailOn());
     lines.addIfSet("failOnGaps", extension.getFailOnGaps());
+    lines.addIfSet("failOnStaleBaseline", extension.getFailOnStaleBaseline());
     lines.addIfSet("failOnUnchecked", extension.getFailOnUnchecked());
     lines.addIfSet("failOnIncomplete", extension.getFailOnIncomplete());
     lines.addIfSet("showInfos", extension.getShowInfos());

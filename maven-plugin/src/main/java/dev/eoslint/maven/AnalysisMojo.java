@@ -128,7 +128,8 @@ public abstract class AnalysisMojo extends AbstractMojo {
         comparison,
         Optional.empty(),
         configuration,
-        Optional.ofNullable(failOnUnchecked));
+        Optional.ofNullable(failOnUnchecked),
+        Optional.empty());
   }
 
   private Optional<KafkaVersion> version() throws MojoExecutionException {

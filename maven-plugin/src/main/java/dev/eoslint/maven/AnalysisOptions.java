@@ -25,6 +25,7 @@ import java.util.Optional;
  * @param minimumSeverity findings of less severity are not looked for
  * @param configuration the production settings as the user writes them
  * @param failOnUnchecked whether what a main check could not decide is an error
+ * @param failOnStaleBaseline whether a baseline that needs pruning fails the build
  */
 record AnalysisOptions(
     Optional<String> config,
@@ -38,7 +39,8 @@ record AnalysisOptions(
     Comparison comparison,
     Optional<Severity> minimumSeverity,
     List<String> configuration,
-    Optional<Boolean> failOnUnchecked) {
+    Optional<Boolean> failOnUnchecked,
+    Optional<Boolean> failOnStaleBaseline) {
 
   /** Copies the lists. */
   AnalysisOptions {
@@ -46,7 +48,10 @@ record AnalysisOptions(
     configuration = List.copyOf(configuration);
   }
 
-  /** Creates options that leave {@code failOnUnchecked} to the settings file. */
+  /**
+   * Creates options that leave {@code failOnUnchecked} and {@code failOnStaleBaseline} to the
+   * settings file.
+   */
   AnalysisOptions(
       Optional<String> config,
       List<String> excludes,
@@ -71,6 +76,7 @@ record AnalysisOptions(
         comparison,
         minimumSeverity,
         configuration,
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -99,7 +105,8 @@ record AnalysisOptions(
         List.of());
   }
 
-  AnalysisOptions withMinimumSeverity(Optional<Severity> severity) {
+  /** Returns these options with those that only {@code start} and {@code check} have. */
+  AnalysisOptions forGate(Optional<Severity> severity, Optional<Boolean> failOnStale) {
     return new AnalysisOptions(
         config,
         excludes,
@@ -112,7 +119,8 @@ record AnalysisOptions(
         comparison,
         severity,
         configuration,
-        failOnUnchecked);
+        failOnUnchecked,
+        failOnStale);
   }
 
   /** Returns {@code settings} with these options put over them. */
@@ -134,6 +142,7 @@ record AnalysisOptions(
       all = all.withStrict(strict.get());
     }
     all = failOnUnchecked.map(all::withFailOnUnchecked).orElse(all);
+    all = failOnStaleBaseline.map(all::withFailOnStaleBaseline).orElse(all);
     return kafkaVersion.isPresent() ? all.withKafkaVersion(kafkaVersion.get()) : all;
   }
 
@@ -142,7 +151,7 @@ record AnalysisOptions(
   public String toString() {
     return ("config %s, excludes %s, includeTests %s, minimumConfidence %s, kafkaVersion %s,"
             + " readLibraries %s, strict %s, select %s, ignore %s, noBaseline %s, changedSince %s,"
-            + " minimumSeverity %s, configuration %s, failOnUnchecked %s")
+            + " minimumSeverity %s, configuration %s, failOnUnchecked %s, failOnStaleBaseline %s")
         .formatted(
             config.orElse("unset"),
             excludes,
@@ -157,6 +166,7 @@ record AnalysisOptions(
             comparison.changedSince().orElse("unset"),
             minimumSeverity.map(Severity::word).orElse("unset"),
             configuration,
-            failOnUnchecked.map(Object::toString).orElse("unset"));
+            failOnUnchecked.map(Object::toString).orElse("unset"),
+            failOnStaleBaseline.map(Object::toString).orElse("unset"));
   }
 }

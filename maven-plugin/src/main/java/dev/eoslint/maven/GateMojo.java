@@ -44,6 +44,15 @@ public abstract class GateMojo extends AnalysisMojo {
   private boolean noBaseline;
 
   /**
+   * Whether a baseline that needs pruning, as after a fix or a rename, fails the build. Defaults to
+   * the settings file, or else <code>false</code>.
+   *
+   * @since 0.1.0
+   */
+  @Parameter(property = "eoslint.failOnStaleBaseline")
+  private @Nullable Boolean failOnStaleBaseline;
+
+  /**
    * Analyzes even if nothing has changed since an earlier build, and does not keep the result. The
    * first module that runs the goal decides.
    *
@@ -76,8 +85,9 @@ public abstract class GateMojo extends AnalysisMojo {
 
   final AnalysisOptions optionsSince(Optional<String> revision) throws MojoExecutionException {
     return options(new Comparison(!noBaseline, revision))
-        .withMinimumSeverity(
-            ParameterWord.read("minimumSeverity", minimumSeverity, SEVERITIES, Severity::of));
+        .forGate(
+            ParameterWord.read("minimumSeverity", minimumSeverity, SEVERITIES, Severity::of),
+            Optional.ofNullable(failOnStaleBaseline));
   }
 
   final CheckRunner runner(Build build) {

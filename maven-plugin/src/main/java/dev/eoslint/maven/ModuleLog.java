@@ -136,10 +136,10 @@ final class ModuleLog {
    */
   void close(LintResult build, Duration elapsed, Optional<Path> report, FailingLevel failOn) {
     MavenConsoleLines lines = new MavenConsoleLines(build);
-    List<Notice> stale = build.known().staleEntries();
+    List<Notice> stale = build.known().entriesToPrune();
     lines.staleEntries().forEach(line -> add(Level.WARN, line));
     if (!stale.isEmpty()) {
-      advise("To remove stale baseline entries: mvn eoslint:baseline -Deoslint.baseline.prune");
+      advise("To prune the baseline: mvn eoslint:baseline -Deoslint.baseline.prune");
     }
     lines.mainCheckItems().forEach(this::advise);
     lines.advisoryGaps().forEach(this::advise);

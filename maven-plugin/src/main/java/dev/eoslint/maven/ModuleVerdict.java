@@ -3,7 +3,9 @@ package dev.eoslint.maven;
 import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.reports.ReportNotWritable;
+import dev.eoslint.reports.StaleBaselineFailure;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.maven.plugin.MojoExecutionException;
@@ -26,8 +28,8 @@ record ModuleVerdict(
    *
    * @param onFindings the message for findings that reach the failing level
    * @throws MojoExecutionException when the analysis is incomplete
-   * @throws MojoFailureException when findings reach the failing level, or on a gap with {@code
-   *     failOnGaps}
+   * @throws MojoFailureException when findings reach the failing level, or with {@code failOnGaps}
+   *     or {@code failOnStaleBaseline}
    */
   void pronounce(Supplier<String> onFindings) throws MojoExecutionException, MojoFailureException {
 
@@ -42,6 +44,10 @@ record ModuleVerdict(
       throw new MojoFailureException(
           "eoslint could not check everything, and 'failOnGaps' is set: see the coverage gaps"
               + " above.");
+    }
+    Optional<String> stale = StaleBaselineFailure.inMaven(module);
+    if (stale.isPresent()) {
+      throw new MojoFailureException(stale.get());
     }
   }
 

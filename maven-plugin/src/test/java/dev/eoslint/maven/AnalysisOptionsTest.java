@@ -54,7 +54,7 @@ final class AnalysisOptionsTest {
                 Optional.of(false),
                 RuleSelection.NONE,
                 Comparison.BASELINE)
-            .withMinimumSeverity(Optional.of(Severity.WARNING))
+            .forGate(Optional.of(Severity.WARNING), Optional.empty())
             .over(FILE);
 
     assertThat(settings.minimumSeverity()).isEqualTo(Severity.WARNING);
@@ -67,7 +67,7 @@ final class AnalysisOptionsTest {
   }
 
   @Test
-  void failOnUncheckedWinsOverTheSettingsFile() {
+  void optionsToFailWinOverTheSettingsFile() {
     for (boolean on : List.of(true, false)) {
       AnalysisOptions options =
           new AnalysisOptions(
@@ -82,8 +82,14 @@ final class AnalysisOptionsTest {
                   Comparison.BASELINE,
                   Optional.empty(),
                   List.of(),
-                  Optional.of(on))
-              .withMinimumSeverity(Optional.empty());
+                  Optional.of(on),
+                  Optional.empty())
+              .forGate(Optional.empty(), Optional.of(on));
+      assertThat(
+              options
+                  .over(LintSettings.defaults().withFailOnStaleBaseline(!on))
+                  .failOnStaleBaseline())
+          .isEqualTo(on);
       assertThat(options.over(LintSettings.defaults().withFailOnUnchecked(!on)).failOnUnchecked())
           .isEqualTo(on);
     }

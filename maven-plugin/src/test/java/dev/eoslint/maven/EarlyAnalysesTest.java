@@ -22,7 +22,8 @@ final class EarlyAnalysesTest {
     EarlyAnalysis analysis = new EarlyAnalysis(null, null);
     early.add(ALL, CompletableFuture.completedFuture(analysis));
 
-    assertThat(early.take(ALL.withMinimumSeverity(Optional.of(Severity.ERROR)), log)).isEmpty();
+    assertThat(early.take(ALL.forGate(Optional.of(Severity.ERROR), Optional.empty()), log))
+        .isEmpty();
     assertThat(early.take(ALL, log)).containsSame(analysis);
     assertThat(early.take(ALL, log)).isEmpty();
     assertThat(early.has(ALL)).isTrue();

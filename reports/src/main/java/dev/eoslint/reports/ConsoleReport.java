@@ -203,6 +203,9 @@ public final class ConsoleReport implements Report {
       for (CoverageGap gap : result.coverage().gaps().stream().filter(listed).toList()) {
         rest.write(line(gap));
       }
+      if (!result.known().failingEntries().isEmpty()) {
+        printPruneAdvice();
+      }
     }
 
     private void printNotices() throws IOException {
@@ -217,8 +220,15 @@ public final class ConsoleReport implements Report {
         rest.write(stale.countOfOmitted().orElseThrow() + " To list all, run with --verbose.\n");
       }
       if (!stale.all().isEmpty()) {
-        rest.write("To remove stale baseline entries: " + commands.prune() + "\n");
+        printPruneAdvice();
       }
+    }
+
+    private void printPruneAdvice() throws IOException {
+      rest.write(
+          result.known().failOnStale()
+              ? StaleBaselineFailure.HEADING + " " + StaleBaselineFailure.advice(commands) + "\n"
+              : "To prune the baseline: " + commands.prune() + "\n");
     }
 
     private void printGaps(List<CoverageGap> gaps, NamedItems items) throws IOException {

@@ -68,6 +68,19 @@ record Entry(
         .toList();
   }
 
+  /** Returns the baseline entries that fail the run. */
+  static List<Entry> failingEntries(LintResult result) {
+    return result.known().failingEntries().stream()
+        .map(
+            note ->
+                new Entry(
+                    note.site(),
+                    "stale-baseline-entry",
+                    note.message(),
+                    List.of("Fix: Prune the baseline, and commit the file.")))
+        .toList();
+  }
+
   /** Returns the gaps that can fail a run and are not among the {@link #failures}. */
   static List<Entry> failingGaps(LintResult result) {
     return gaps(result).stream().filter(gap -> !gap.kind().isAdvisory()).map(Entry::ofGap).toList();

@@ -29,6 +29,7 @@ final class GitHubReport implements Report {
     List<Entry> warnings = Entry.findings(result, Severity.WARNING, paths);
     List<Entry> notices = new ArrayList<>(Entry.findings(result, Severity.INFO, paths));
     errors.addAll(Entry.failures(result));
+    errors.addAll(Entry.failingEntries(result));
     (failOnGaps ? errors : notices).addAll(Entry.failingGaps(result));
     notices.addAll(Entry.advisoryCauses(result, paths));
 

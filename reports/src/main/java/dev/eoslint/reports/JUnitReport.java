@@ -54,6 +54,7 @@ final class JUnitReport implements Report {
       Status status = failOn.includes(severity) ? Status.FAILURE : Status.SKIPPED;
       Entry.findings(result, severity, paths).forEach(entry -> cases.add(new Case(entry, status)));
     }
+    Entry.failingEntries(result).forEach(entry -> cases.add(new Case(entry, Status.FAILURE)));
     Status ofGaps = failOnGaps ? Status.FAILURE : Status.SKIPPED;
     Entry.failingGaps(result).forEach(entry -> cases.add(new Case(entry, ofGaps)));
     Entry.advisoryCauses(result, paths)

@@ -116,10 +116,13 @@ public final class JsonReport implements Report {
         json.writeNumberField("outsideSelection", result.owners().countOutside());
       }
       KnownFindings known = result.known();
-      if (!known.equals(KnownFindings.NONE)) {
+      if (known.all().findAny().isPresent() || !known.entriesToPrune().isEmpty()) {
         json.writeNumberField("baselined", known.baselined().size());
         json.writeNumberField("preexisting", known.preexisting().size());
         json.writeNumberField("staleBaselineEntries", known.staleEntries().size());
+        if (!known.outdatedEntries().isEmpty()) {
+          json.writeNumberField("outdatedBaselineEntries", known.outdatedEntries().size());
+        }
       }
       json.writeEndObject();
     }

@@ -21,6 +21,8 @@ final class MarkdownReport implements Report {
   public void write(LintResult result, OutputStream out) throws IOException {
     SitePaths paths = new SitePaths(result);
     List<Entry> weakened = Entry.weakened(result);
+    List<Entry> errors = new ArrayList<>(Entry.findings(result, Severity.ERROR, paths));
+    errors.addAll(Entry.failingEntries(result));
     int limit = PAGE_LIMIT / (weakened.isEmpty() ? 4 : 5);
     String summary = SummaryLine.of(result, Optional.empty(), Commands.COMMAND_LINE);
     String page =
@@ -31,7 +33,7 @@ final class MarkdownReport implements Report {
             + MarkdownText.prose(summary)
             + "\n"
             + section("Weakened guarantees", weakened, paths, limit)
-            + section("Errors", Entry.findings(result, Severity.ERROR, paths), paths, limit)
+            + section("Errors", errors, paths, limit)
             + section("Warnings", Entry.findings(result, Severity.WARNING, paths), paths, limit)
             + section("Infos", Entry.findings(result, Severity.INFO, paths), paths, limit)
             + notChecked(result, paths, limit);

@@ -11,7 +11,7 @@ record StaleEntries(List<Notice> all) {
   private static final int SHOWN = 5;
 
   StaleEntries(LintResult result) {
-    this(result.known().staleEntries());
+    this(result.known().entriesToPrune());
   }
 
   List<Notice> shown() {

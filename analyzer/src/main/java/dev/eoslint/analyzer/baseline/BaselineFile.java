@@ -17,6 +17,7 @@ import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -52,6 +53,8 @@ public final class BaselineFile {
 
   /** An object, since earlier releases skip those but refuse a further scalar. */
   private static final String EXTENT = "accepts";
+
+  private static final String CALLERS = "callers";
 
   private static final Pattern MERGE_MARKER = Pattern.compile("<{7}|={7}|>{7}|\\|{7}");
   private static final Pattern VERSION_NUMBER = Pattern.compile("[1-9]\\d{0,8}");
@@ -121,7 +124,7 @@ public final class BaselineFile {
     String lineEnd = before.contains("\r\n") ? "\r\n" : "\n";
     byte[] content =
         sorted.stream()
-            .map(key -> line(key.withFile(fromFolder(key.file()))))
+            .map(this::line)
             .collect(Collectors.joining("", HEADER + "\n", ""))
             .replace("\n", lineEnd)
             .getBytes(StandardCharsets.UTF_8);
@@ -155,18 +158,18 @@ public final class BaselineFile {
     }
   }
 
-  private static String line(FindingKey key) {
+  private String line(FindingKey key) {
     return "{\"file\": %s, \"rule\": %s, \"symbol\": %s, \"checksum\": %s%s}\n"
         .formatted(
-            quoted(key.file()),
+            quoted(fromFolder(key.file())),
             quoted(key.rule()),
             quoted(key.symbol()),
             quoted(key.checksum()),
-            key.extent().map(BaselineFile::field).orElse(""));
+            key.extent().map(this::field).orElse(""));
   }
 
-  private static String field(Extent extent) {
-    return ", %s: {\"severity\": %s%s%s%s}"
+  private String field(Extent extent) {
+    return ", %s: {\"severity\": %s%s%s%s%s}"
         .formatted(
             quoted(EXTENT),
             quoted(extent.severity().word()),
@@ -174,9 +177,16 @@ public final class BaselineFile {
                 ? ""
                 : ", \"strict\": " + quoted(extent.strict().word()),
             extent.kind().isEmpty() ? "" : ", \"kind\": " + quoted(extent.kind()),
-            extent.safeCalls().isEmpty()
+            extent.safeCalls().isEmpty() ? "" : ", \"safeCalls\": " + extent.safeCalls().getAsInt(),
+            extent.callers().isEmpty()
                 ? ""
-                : ", \"safeCalls\": " + extent.safeCalls().getAsInt());
+                : ", " + quoted(CALLERS) + ": " + array(extent.callers()));
+  }
+
+  private String array(List<CallerKey> callers) {
+    return callers.stream()
+        .map(caller -> quoted(fromFolder(caller.file()) + "#" + caller.symbol()))
+        .collect(Collectors.joining(", ", "[", "]"));
   }
 
   private static String quoted(String text) {
@@ -213,10 +223,11 @@ public final class BaselineFile {
   }
 
   /**
-   * The scalar fields of a line and of its extent. Others are skipped, so that a newer header still
-   * shows its version.
+   * The fields of a line or of its extent. Unknown objects and arrays are skipped, so that a newer
+   * header still shows its version.
    */
-  private record Fields(Map<String, String> scalars, Optional<Fields> extent) {}
+  private record Fields(
+      Map<String, String> scalars, Optional<Fields> extent, List<String> callers) {}
 
   private static Optional<Fields> parseObject(JsonFactory json, String line) {
     try (JsonParser parser =
@@ -234,10 +245,13 @@ public final class BaselineFile {
   private static Fields fieldsOf(JsonParser parser, boolean outermost) throws IOException {
     Map<String, String> scalars = new HashMap<>();
     Optional<Fields> extent = Optional.empty();
+    List<String> callers = List.of();
     for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
       JsonToken token = parser.nextToken();
       String value = parser.getValueAsString();
-      if (value != null) {
+      if (!outermost && name.equals(CALLERS)) {
+        callers = textsOf(parser);
+      } else if (value != null) {
         scalars.put(name, value);
       } else if (outermost && token == JsonToken.START_OBJECT && name.equals(EXTENT)) {
         extent = Optional.of(fieldsOf(parser, false));
@@ -245,7 +259,21 @@ public final class BaselineFile {
         parser.skipChildren();
       }
     }
-    return new Fields(scalars, extent);
+    return new Fields(scalars, extent, callers);
+  }
+
+  /** Gives an empty text for what is not an array of texts, which is then refused with its line. */
+  private static List<String> textsOf(JsonParser parser) throws IOException {
+    if (parser.currentToken() != JsonToken.START_ARRAY) {
+      parser.skipChildren();
+      return List.of("");
+    }
+    List<String> texts = new ArrayList<>();
+    while (parser.nextToken() != JsonToken.END_ARRAY) {
+      texts.add(parser.getValueAsString(""));
+      parser.skipChildren();
+    }
+    return texts;
   }
 
   private void requireKnownVersion(Map<String, String> header, int line) throws BaselineException {
@@ -273,14 +301,17 @@ public final class BaselineFile {
     List<String> values = FIELDS.stream().map(fields.scalars()::get).toList();
     Optional<Extent> extent =
         fields.extent().isPresent()
-            ? Optional.of(extent(fields.extent().get().scalars(), line))
+            ? Optional.of(extent(fields.extent().get(), line))
             : Optional.empty();
-    FindingKey key =
-        new FindingKey(values.get(0), values.get(1), values.get(2), values.get(3), extent);
+    return new FindingKey(
+        fromRoot(values.get(0), line), values.get(1), values.get(2), values.get(3), extent);
+  }
+
+  private String fromRoot(String stored, int line) throws BaselineException {
     String base = folder;
-    String file = key.file();
+    String file = stored;
     if (file.startsWith(OUTSIDE) && Folders.isOutside(file.substring(OUTSIDE.length()))) {
-      return key.withFile(file.substring(OUTSIDE.length()));
+      return file.substring(OUTSIDE.length());
     }
     while (!base.isEmpty() && file.startsWith(UP)) {
       base = Folders.parent(base);
@@ -289,10 +320,11 @@ public final class BaselineFile {
     if (Stream.of(file.split("/", -1)).anyMatch(name -> name.isEmpty() || name.equals(".."))) {
       throw error(line, "The file of a baseline entry must be a relative path inside the project.");
     }
-    return key.withFile(Folders.child(base, file));
+    return Folders.child(base, file);
   }
 
-  private Extent extent(Map<String, String> fields, int line) throws BaselineException {
+  private Extent extent(Fields accepted, int line) throws BaselineException {
+    Map<String, String> fields = accepted.scalars();
     String severity = fields.getOrDefault("severity", "");
     return new Extent(
         severity(severity, line),
@@ -300,7 +332,22 @@ public final class BaselineFile {
         fields.getOrDefault("kind", ""),
         fields.containsKey("safeCalls")
             ? OptionalInt.of(count(fields.getOrDefault("safeCalls", ""), line))
-            : OptionalInt.empty());
+            : OptionalInt.empty(),
+        callers(accepted.callers(), line));
+  }
+
+  private List<CallerKey> callers(List<String> texts, int line) throws BaselineException {
+    List<CallerKey> callers = new ArrayList<>();
+    for (String text : texts) {
+      int split = text.lastIndexOf('#');
+      if (split < 0) {
+        throw error(
+            line, "The callers of a baseline entry must be a list of \"FILE#SYMBOL\"." + RESTORE);
+      }
+      callers.add(
+          new CallerKey(fromRoot(text.substring(0, split), line), text.substring(split + 1)));
+    }
+    return callers;
   }
 
   private int count(String digits, int line) throws BaselineException {

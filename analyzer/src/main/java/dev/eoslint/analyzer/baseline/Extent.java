@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.baseline;
 
 import dev.eoslint.analyzer.rule.Severity;
+import java.util.List;
 import java.util.OptionalInt;
 
 /**
@@ -12,14 +13,25 @@ import java.util.OptionalInt;
  * @param kind the kind of call, such as {@code http}; empty if there is none
  * @param safeCalls how many calls of that kind the same processing makes that are safe to repeat;
  *     empty if the finding is not at an effect, or the entry does not say
+ * @param callers the transactional pipelines that make the call; empty if the entry does not say
  */
-public record Extent(Severity severity, Severity strict, String kind, OptionalInt safeCalls) {
+public record Extent(
+    Severity severity,
+    Severity strict,
+    String kind,
+    OptionalInt safeCalls,
+    List<CallerKey> callers) {
 
   /** The kind of a transactional listener that sends nothing. */
   public static final String SINK = "sink";
 
   /** The kind of one that sends, and so passes the harm of its mistakes on to other services. */
   public static final String RELAY = "relay";
+
+  /** Sorts the callers. */
+  public Extent {
+    callers = callers.stream().sorted().toList();
+  }
 
   boolean isAtLeast(Extent other) {
     return severity.isAtLeast(other.severity)

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.source.path.FileNames;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -39,6 +40,18 @@ public record FindingKey(
     return new FindingKey(file, rule, symbol, checksum, other);
   }
 
+  /** Returns the pipelines for which the call is accepted; none if it is accepted for all. */
+  public List<CallerKey> callers() {
+    return extent.map(Extent::callers).orElse(List.of());
+  }
+
+  /** Returns this key with other callers. */
+  public FindingKey withCallers(List<CallerKey> callers) {
+    return withExtent(
+        extent.map(
+            old -> new Extent(old.severity(), old.strict(), old.kind(), old.safeCalls(), callers)));
+  }
+
   /** Returns whether the finding is known to be more severe than it was {@code earlier}. */
   public boolean isWorseThan(FindingKey earlier) {
     return extent.isPresent()
@@ -60,6 +73,10 @@ public record FindingKey(
 
   /** Returns whether the file was deleted or renamed. */
   public boolean isFileGone(Path root) {
+    return isGone(root, file);
+  }
+
+  static boolean isGone(Path root, String file) {
     try {
       return !Disk.exists(FileNames.resolve(root, file));
     } catch (InvalidPathException fromAnotherPlatform) {

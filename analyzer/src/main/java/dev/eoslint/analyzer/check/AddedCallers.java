@@ -31,14 +31,7 @@ record AddedCallers(LintResult earlier, LintResult current) {
 
   private static void removePairs(
       List<Caller> before, List<Caller> now, BiPredicate<Flow, Flow> match) {
-    for (Caller old : List.copyOf(before)) {
-      Optional<Caller> same =
-          now.stream().filter(each -> match.test(old.pipeline(), each.pipeline())).findFirst();
-      if (same.isPresent()) {
-        before.remove(old);
-        now.remove(same.get());
-      }
-    }
+    Pairs.remove(before, now, (old, each) -> match.test(old.pipeline(), each.pipeline()));
   }
 
   private static boolean readSameTopics(Flow one, Flow other) {
@@ -81,27 +74,5 @@ record AddedCallers(LintResult earlier, LintResult current) {
 
   private static boolean inOneModule(Flow one, Flow other) {
     return one.module().root().equals(other.module().root());
-  }
-
-  /** Returns the finding as a new caller has it, and says why old code is reported. */
-  static Finding findingOf(Caller added) {
-    Finding own = added.finding();
-    String why =
-        "%s The call is old, but this change lets %s repeat it."
-            .formatted(own.why(), added.pipeline().origin().name());
-    return new Finding(
-        own.rule(),
-        own.severity(),
-        own.confidence(),
-        own.message(),
-        own.site(),
-        own.related(),
-        own.path(),
-        why.strip(),
-        own.fix(),
-        own.counterexample(),
-        own.parts(),
-        own.evidence(),
-        own.lowered());
   }
 }

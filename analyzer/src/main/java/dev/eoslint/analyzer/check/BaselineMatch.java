@@ -1,14 +1,17 @@
 package dev.eoslint.analyzer.check;
 
+import dev.eoslint.analyzer.baseline.CallerKey;
 import dev.eoslint.analyzer.baseline.CurrentFindings;
 import dev.eoslint.analyzer.baseline.FindingKey;
 import dev.eoslint.analyzer.baseline.Matching;
+import dev.eoslint.analyzer.lint.EffectCallers;
 import dev.eoslint.analyzer.lint.Mistakes;
 import dev.eoslint.analyzer.lint.suppression.SiblingRules;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.source.Notice;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,13 +30,17 @@ final class BaselineMatch {
   private final List<Integer> idleLines;
   private final Map<Finding, Integer> merged;
   private final RunScope scope;
+  private final AcceptedCallers callers;
+  private final Map<Finding, AcceptedCallers.Change> callerChanges = new HashMap<>();
 
   /** Matches {@code findings} with the {@code entries}, which are given by line number. */
   BaselineMatch(
       Map<Integer, FindingKey> entries,
       CurrentFindings findings,
       Mistakes mistakes,
-      RunScope scope) {
+      RunScope scope,
+      AcceptedCallers callers) {
+    this.callers = callers;
     this.entries = entries;
     this.findings = findings.open();
     this.scope = scope;
@@ -63,7 +70,60 @@ final class BaselineMatch {
     return matching
         .counterpartOf(finding)
         .map(this::entry)
-        .filter(entry -> !key(finding).isWorseThan(entry));
+        .filter(entry -> !key(finding).isWorseThan(entry) && callersOf(finding).added().isEmpty());
+  }
+
+  private AcceptedCallers.Change callersOf(Finding finding) {
+    return callerChanges.computeIfAbsent(
+        finding, any -> callers.since(namedCallers(finding), finding));
+  }
+
+  /** Returns the pipelines that the finding's entry names. */
+  List<CallerKey> namedCallers(Finding finding) {
+    return matching.counterpartOf(finding).map(line -> entry(line).callers()).orElse(List.of());
+  }
+
+  /** Returns the findings that are new only for some of their callers, with those. */
+  Map<Finding, List<EffectCallers.Caller>> addedCallers() {
+    return findings.keySet().stream()
+        .filter(each -> !namedCallers(each).isEmpty() && !isWorse(each))
+        .filter(each -> !callersOf(each).added().isEmpty())
+        .collect(Collectors.toMap(each -> each, each -> callersOf(each).added()));
+  }
+
+  private boolean isWorse(Finding finding) {
+    return matching
+        .counterpartOf(finding)
+        .filter(line -> key(finding).isWorseThan(entry(line)))
+        .isPresent();
+  }
+
+  /** Returns the accepted findings whose entries are among the {@code earlier} ones. */
+  List<Finding> acceptedBy(Collection<FindingKey> earlier) {
+    List<Integer> later = new ArrayList<>(entries.keySet());
+    Pairs.remove(new ArrayList<>(earlier), later, (old, line) -> old.equals(entry(line)));
+    return findings.keySet().stream()
+        .filter(this::accepts)
+        .filter(
+            each -> matching.counterpartOf(each).filter(line -> !later.contains(line)).isPresent())
+        .toList();
+  }
+
+  /** Returns a note in {@code file} for each entry that accepts its finding only loosely. */
+  List<Notice> driftedEntries(String file, Predicate<Drift> wanted) {
+    List<Notice> notes = new ArrayList<>();
+    for (Finding finding : findings.keySet()) {
+      matching
+          .counterpartOf(finding)
+          .filter(line -> accepts(finding) && scope.covers(entry(line)))
+          .ifPresent(
+              line ->
+                  Drift.between(entry(line), key(finding), callersOf(finding).outdated())
+                      .filter(wanted)
+                      .ifPresent(
+                          drift -> notes.add(note(file, line, drift.describe(entry(line))))));
+    }
+    return notes.stream().sorted().toList();
   }
 
   /**
@@ -124,7 +184,7 @@ final class BaselineMatch {
       notes.add(note(file, each.getKey(), text));
     }
     for (Finding finding : findings.keySet()) {
-      if (open.test(finding) && !accepts(finding)) {
+      if (open.test(finding) && isWorse(finding)) {
         String text =
             "This entry no longer accepts %s in '%s': the finding has become more severe."
                 .formatted(finding.rule(), finding.site().file());
@@ -141,22 +201,24 @@ final class BaselineMatch {
   List<FindingKey> remainingEntries(Predicate<Finding> shown, Predicate<Finding> toAdd) {
     Map<Integer, FindingKey> remaining = new TreeMap<>(entries);
     staleLines(shown.and(toAdd.negate())).forEach(remaining::remove);
-    findings.forEach(
-        (finding, key) ->
-            matching
-                .counterpartOf(finding)
-                .filter(any -> scope.vouchesFor(finding))
-                .ifPresent(
-                    line -> {
-                      if (accepts(finding)) {
-                        // The code that was not read may make the finding more severe than it looks
-                        // now.
-                        remaining.put(
-                            line, scope.isComplete() ? key : key.withExtent(entry(line).extent()));
-                      } else if (toAdd.test(finding)) {
-                        remaining.remove(line);
-                      }
-                    }));
+    for (Finding finding : findings.keySet()) {
+      matching
+          .counterpartOf(finding)
+          .filter(line -> scope.vouchesFor(finding) || scope.covers(entry(line)))
+          .ifPresent(
+              line -> {
+                if (accepts(finding)) {
+                  // The code that was not read may make the finding more severe than it looks now.
+                  remaining.put(
+                      line,
+                      scope.isComplete()
+                          ? entryFor(finding)
+                          : key(finding).withExtent(entry(line).extent()));
+                } else if (toAdd.test(finding)) {
+                  remaining.remove(line);
+                }
+              });
+    }
     return List.copyOf(remaining.values());
   }
 
@@ -168,8 +230,15 @@ final class BaselineMatch {
     return findings.keySet().stream()
         .filter(scope::vouchesFor)
         .filter(each -> merged.containsKey(each) || (toAdd.test(each) && !accepts(each)))
-        .map(this::key)
+        .map(this::entryFor)
         .toList();
+  }
+
+  private FindingKey entryFor(Finding finding) {
+    // An entry of an earlier release accepts every caller, and a partial run may not see them all.
+    boolean staysOpen =
+        accepts(finding) && namedCallers(finding).isEmpty() && !scope.coversFileOf(key(finding));
+    return staysOpen ? key(finding) : key(finding).withCallers(callersOf(finding).updated());
   }
 
   private List<Integer> staleLines(Predicate<Finding> open) {

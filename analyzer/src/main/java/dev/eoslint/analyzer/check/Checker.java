@@ -6,7 +6,6 @@ import dev.eoslint.analyzer.baseline.CurrentFindings;
 import dev.eoslint.analyzer.baseline.FindingKey;
 import dev.eoslint.analyzer.git.GitException;
 import dev.eoslint.analyzer.git.MergeBase;
-import dev.eoslint.analyzer.lint.EffectCallers;
 import dev.eoslint.analyzer.lint.KnownFindings;
 import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintResult;
@@ -24,7 +23,6 @@ import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -159,65 +157,43 @@ public final class Checker {
     BaselineMatch match = match(entries, keys, result);
     MergeBaseRun run = new MergeBaseRun(revisions, linter.catalogue(), request, result);
     MergeBaseRun.Outcome earlier = MergeBaseRun.Outcome.NONE;
-    List<Finding> open =
-        result.unfolded().stream()
-            .filter(shownIn(result))
-            .filter(Predicate.not(match::acceptsForCertain))
-            .toList();
-    if (base.isPresent() && !open.isEmpty()) {
+    // Accepted findings are compared too, since their entries may have been stale there.
+    List<Finding> shown = result.unfolded().stream().filter(shownIn(result)).toList();
+    if (base.isPresent() && !shown.isEmpty()) {
+      boolean vague =
+          shown.stream().filter(match::accepts).anyMatch(Predicate.not(match::acceptsForCertain));
       earlier =
           comparesVerdicts
               ? run.compare(base.get(), keys, progress)
-              : run.compareOnly(
-                  open, open.stream().anyMatch(match::accepts), base.get(), keys, progress);
+              : run.compareOnly(shown, vague, base.get(), keys, progress);
       // Otherwise a new finding could take the entry of an old one, and both would be left out.
       match = match(entries, keys.preferring(earlier.preexisting()::contains), result);
     } else if (base.isPresent()) {
       earlier = run.postpone(base.get());
     }
-    Predicate<Finding> accepted = base.isPresent() ? acceptedSince(earlier, match) : match::accepts;
-    Map<Finding, Finding> reopened = withNewCallers(earlier);
+    Acceptance acceptance = new Acceptance(match, earlier, base.isPresent(), this::isReported);
+    String file = baseline.pathInRoot();
     KnownFindings known =
         new KnownFindings(
-            result.unfolded().stream().filter(accepted).toList(),
-            earlier.preexisting().stream()
-                .filter(Predicate.not(match::accepts))
-                .filter(Predicate.not(reopened::containsKey))
-                .sorted()
-                .toList(),
-            match.staleEntries(baseline.pathInRoot(), shownIn(result)));
+            result.unfolded().stream().filter(acceptance::isBaselined).toList(),
+            acceptance.preexisting(),
+            match.staleEntries(file, shownIn(result)),
+            match.driftedEntries(file, Drift::outdatesEntry),
+            request.settings().failOnStaleBaseline());
     List<Notice> notes =
         Stream.of(
                 earlier.notes(),
-                match.replacedEntries(baseline.pathInRoot(), shownIn(result)),
-                match.vagueEntries(baseline.pathInRoot(), known.baselined()))
+                match.driftedEntries(file, Predicate.not(Drift::outdatesEntry)),
+                match.replacedEntries(file, shownIn(result)),
+                match.vagueEntries(file, known.baselined()))
             .flatMap(List::stream)
             .toList();
     return result
         .withKnown(known, notes)
-        .replacing(reopened)
-        .blaming(earlier.addedCallers())
+        .replacing(acceptance.reopened())
+        .blaming(acceptance.addedCallers())
         .withGuarantees(result.guarantees().since(earlier.verdicts()))
         .withMinimumConfidence(request.settings().minimumConfidence());
-  }
-
-  /** Returns the old findings that a new pipeline of the selection has, each as that one has it. */
-  private Map<Finding, Finding> withNewCallers(MergeBaseRun.Outcome earlier) {
-    Map<Finding, Finding> found = new HashMap<>();
-    earlier
-        .addedCallers()
-        .forEach(
-            (finding, callers) ->
-                callers.stream()
-                    .filter(this::isSelected)
-                    .findFirst()
-                    .ifPresent(caller -> found.put(finding, AddedCallers.findingOf(caller))));
-    return found;
-  }
-
-  private boolean isSelected(EffectCallers.Caller caller) {
-    return isReported(caller.finding().site().file())
-        || caller.modules().stream().anyMatch(this::isReported);
   }
 
   private LintResult lint(
@@ -225,15 +201,6 @@ public final class Checker {
     return delegate.isPresent()
         ? delegate.get().apply(current)
         : revisions.apply(current, progress);
-  }
-
-  /** The merge base tells what an entry of an earlier release does not. */
-  private static Predicate<Finding> acceptedSince(
-      MergeBaseRun.Outcome earlier, BaselineMatch match) {
-    return finding ->
-        match.acceptsForCertain(finding)
-            || (match.accepts(finding) && earlier.preexisting().contains(finding))
-            || (match.acceptsUnedited(finding) && !earlier.worsened().contains(finding));
   }
 
   private BaselineUpdate updateBaseline(boolean accept) throws CheckException {
@@ -285,7 +252,8 @@ public final class Checker {
             result,
             linter.catalogue(),
             request.settings(),
-            file -> result.owners().coversFile(file, this::isReported)));
+            file -> result.owners().coversFile(file, this::isReported)),
+        new AcceptedCallers(result, this::isReported));
   }
 
   private Predicate<Finding> shownIn(LintResult result) {

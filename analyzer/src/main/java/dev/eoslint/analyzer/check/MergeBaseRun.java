@@ -1,5 +1,7 @@
 package dev.eoslint.analyzer.check;
 
+import dev.eoslint.analyzer.baseline.BaselineException;
+import dev.eoslint.analyzer.baseline.BaselineFile;
 import dev.eoslint.analyzer.baseline.CurrentFindings;
 import dev.eoslint.analyzer.baseline.FindingKey;
 import dev.eoslint.analyzer.baseline.Matching;
@@ -54,6 +56,8 @@ record MergeBaseRun(
    *
    * @param preexisting the current findings that the merge base has with at least the same severity
    * @param worsened those that it has with a lower one
+   * @param introduced those that it is known not to have, or only with a lower one
+   * @param entries those of its baseline
    * @param addedCallers the pipelines that make the call of a preexisting finding only now
    * @param notes what could not be analyzed in the merge base
    * @param verdicts those of the merge base
@@ -61,22 +65,25 @@ record MergeBaseRun(
   record Outcome(
       Set<Finding> preexisting,
       Set<Finding> worsened,
+      Set<Finding> introduced,
+      List<FindingKey> entries,
       Map<Finding, List<EffectCallers.Caller>> addedCallers,
       List<Notice> notes,
       Supplier<GuaranteeMap> verdicts) {
     static final Outcome NONE =
-        new Outcome(Set.of(), Set.of(), Map.of(), List.of(), () -> GuaranteeMap.EMPTY);
+        new Outcome(
+            Set.of(), Set.of(), Set.of(), List.of(), Map.of(), List.of(), () -> GuaranteeMap.EMPTY);
+
+    Outcome withVerdicts(Supplier<GuaranteeMap> others) {
+      return new Outcome(preexisting, worsened, introduced, entries, addedCallers, notes, others);
+    }
   }
 
   /**
    * Without findings to compare, the merge base is linted only if a report asks for its verdicts.
    */
   Outcome postpone(MergeBase base) {
-    return new Outcome(
-        Set.of(),
-        Set.of(),
-        Map.of(),
-        List.of(),
+    return Outcome.NONE.withVerdicts(
         () -> {
           try {
             return compare(
@@ -123,15 +130,9 @@ record MergeBaseRun(
                     .toList())
             .withMinimumSeverity(lowest)
             .withSelective(true);
-    Outcome found =
-        new MergeBaseRun(revisions, catalogue, request.withSettings(narrow), current)
-            .compare(base, keys, progress);
-    return new Outcome(
-        found.preexisting(),
-        found.worsened(),
-        found.addedCallers(),
-        found.notes(),
-        postpone(base).verdicts());
+    return new MergeBaseRun(revisions, catalogue, request.withSettings(narrow), current)
+        .compare(base, keys, progress)
+        .withVerdicts(postpone(base).verdicts());
   }
 
   Outcome compare(MergeBase base, CurrentFindings keys, Progress progress)
@@ -142,7 +143,8 @@ record MergeBaseRun(
       Path copy =
           Files.createDirectories(
               FileNames.resolve(temporary.path(), FileNames.name(request.root())));
-      List<String> files = base.exportTo(copy, RelevantFiles::includes);
+      List<String> files =
+          base.exportTo(copy, file -> RelevantFiles.includes(file) || BaselineFile.isNamed(file));
       KotlinChanges kotlin =
           KotlinChanges.applyTo(copy, files, renames, request, current.sources());
       EarlierRequest earlier = new EarlierRequest(request, current, copy, files);
@@ -183,9 +185,36 @@ record MergeBaseRun(
     return new Outcome(
         Set.copyOf(preexisting),
         Set.copyOf(worsened),
+        RunScope.isComplete(earlier) ? introduced(earlierKeys, keys) : Set.of(),
+        entriesIn(earlier.root()),
         addedCallers,
         earlier.failures().stream().map(MergeBaseRun::note).distinct().toList(),
         () -> verdicts);
+  }
+
+  /** Matches as a baseline does, which also accepts what a sibling rule has taken over. */
+  private static Set<Finding> introduced(Map<Finding, FindingKey> earlier, CurrentFindings keys) {
+    Matching<Finding> matching = new Matching<>(earlier, keys, SiblingRules::generalOf);
+    return keys.open().entrySet().stream()
+        .filter(
+            each ->
+                matching
+                    .counterpartOf(each.getKey())
+                    .map(earlier::get)
+                    .map(each.getValue()::isWorseThan)
+                    .orElse(true))
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toUnmodifiableSet());
+  }
+
+  private List<FindingKey> entriesIn(Path copy) {
+    Path folder = copy.resolve(request.root().relativize(request.folders().baselineFolder()));
+    try {
+      return List.copyOf(new BaselineFile(copy, folder).read().values());
+    } catch (BaselineException damaged) {
+      // Failing would block the very change that repairs the file.
+      return List.of();
+    }
   }
 
   private static Notice note(Notice failure) {

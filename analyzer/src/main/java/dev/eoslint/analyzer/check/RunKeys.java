@@ -34,6 +34,7 @@ final class RunKeys {
                 mistakes.defaultSeverityOf(each),
                 mistakes.strictSeverityOf(each),
                 mistakes.kindOf(each),
-                mistakes.safeCallsBeside(each)));
+                mistakes.safeCallsBeside(each),
+                List.of()));
   }
 }

@@ -26,6 +26,8 @@ final class RunScope {
   private final LintResult result;
   private final Predicate<FindingKey> reported;
   private final Set<String> rules;
+  private final Set<String> partial;
+  private final LintSettings settings;
   private final boolean complete;
   private final Severity minimum;
 
@@ -37,24 +39,23 @@ final class RunScope {
     this.result = result;
     this.minimum = settings.minimumSeverity();
     this.complete = isComplete(result);
+    this.settings = settings;
     this.reported =
         entry ->
             reported.test(entry.file())
-                && entry.extent().stream().allMatch(it -> it.severity().isAtLeast(minimum))
                 && catalogue.reportsIn(entry.rule(), entry.file(), settings);
     this.rules =
         result.rules().stream()
             .map(RuleDescription::name)
             .collect(Collectors.toCollection(HashSet::new));
     // The finding of an entry can also be one that another rule has taken over.
-    Set<String> partial =
+    this.partial =
         result.coverage().partialRules().stream()
             .map(SiblingRules::generalOf)
             .collect(Collectors.toSet());
-    rules.removeIf(rule -> partial.contains(SiblingRules.generalOf(rule)));
     boolean allRan =
         catalogue.onByDefault().stream()
-            .allMatch(rule -> rules.contains(rule) || rule.equals(MainCheckAccount.RULE));
+            .allMatch(rule -> isFinished(rule) || rule.equals(MainCheckAccount.RULE));
     if (!allRan || minimum != Severity.INFO) {
       rules.remove(UNUSED_SUPPRESSION);
     }
@@ -88,11 +89,32 @@ final class RunScope {
     return complete;
   }
 
+  boolean coversFileOf(FindingKey entry) {
+    return reported.test(entry);
+  }
+
   boolean covers(FindingKey entry) {
     // A file that could not be analyzed may hold the other half of any finding.
     return complete
         && rules.contains(entry.rule())
         && reported.test(entry)
+        && isLookedFor(entry)
         && (result.sources().file(entry.file()).isPresent() || entry.isFileGone(result.root()));
+  }
+
+  /**
+   * A run finds all that reaches its minimum severity. An entry without a severity may be for an
+   * info, so it needs a rule that has left nothing out.
+   */
+  private boolean isLookedFor(FindingKey entry) {
+    return entry
+        .extent()
+        .map(extent -> settings.strict() ? extent.strict() : extent.severity())
+        .map(own -> settings.severityIn(entry.rule(), entry.file()).orElse(own).isAtLeast(minimum))
+        .orElseGet(() -> isFinished(entry.rule()));
+  }
+
+  private boolean isFinished(String rule) {
+    return rules.contains(rule) && !partial.contains(SiblingRules.generalOf(rule));
   }
 }

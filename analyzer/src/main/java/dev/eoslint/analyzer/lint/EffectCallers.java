@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -28,7 +29,13 @@ public final class EffectCallers {
    * @param finding as it would read if this were the only one
    * @param modules the folders of its module and of the applications that run it
    */
-  public record Caller(Flow pipeline, Finding finding, List<String> modules) {}
+  public record Caller(Flow pipeline, Finding finding, List<String> modules) {
+
+    /** Returns whether a selection of paths from the root has the call or this pipeline. */
+    public boolean isSelected(Predicate<String> selection) {
+      return selection.test(finding.site().file()) || modules.stream().anyMatch(selection);
+    }
+  }
 
   private final List<Flow> flows;
   private final Function<Finding, List<Finding>> unmerged;
@@ -51,9 +58,18 @@ public final class EffectCallers {
 
   /** Returns the callers for a finding without parts; none if it reports no call. */
   public List<Caller> of(Finding finding) {
+    return callersOf(finding, single -> single.severity() == finding.severity());
+  }
+
+  /** Also returns the callers for which the call is a lesser mistake. */
+  public List<Caller> atAnySeverity(Finding finding) {
+    return callersOf(finding, single -> true);
+  }
+
+  private List<Caller> callersOf(Finding finding, Predicate<Finding> counted) {
     Map<List<Object>, Caller> callers = new LinkedHashMap<>();
     for (Finding single : unmerged.apply(finding)) {
-      if (single.severity() == finding.severity()) {
+      if (counted.test(single)) {
         for (Flow flow : pipelinesOf(single)) {
           callers.putIfAbsent(
               List.of(flow.module(), flow.entry(), flow.origin()),

@@ -13,9 +13,16 @@ import java.util.stream.Stream;
  * @param preexisting the others that the merge base has too
  * @param staleEntries a note for each baseline entry whose finding is gone; they are also among the
  *     notices of the result
+ * @param outdatedEntries the same for each entry whose finding was renamed, is less severe now, or
+ *     has lost a caller
+ * @param failOnStale whether stale and outdated entries fail the run
  */
 public record KnownFindings(
-    List<Finding> baselined, List<Finding> preexisting, List<Notice> staleEntries) {
+    List<Finding> baselined,
+    List<Finding> preexisting,
+    List<Notice> staleEntries,
+    List<Notice> outdatedEntries,
+    boolean failOnStale) {
 
   /** Nothing was left out. */
   public static final KnownFindings NONE = new KnownFindings(List.of(), List.of(), List.of());
@@ -24,6 +31,23 @@ public record KnownFindings(
     baselined = List.copyOf(baselined);
     preexisting = List.copyOf(preexisting);
     staleEntries = List.copyOf(staleEntries);
+    outdatedEntries = List.copyOf(outdatedEntries);
+  }
+
+  /** Creates known findings whose baseline fails no run. */
+  public KnownFindings(
+      List<Finding> baselined, List<Finding> preexisting, List<Notice> staleEntries) {
+    this(baselined, preexisting, staleEntries, List.of(), false);
+  }
+
+  /** Returns the stale and the outdated entries, in the order of their lines. */
+  public List<Notice> entriesToPrune() {
+    return Stream.concat(staleEntries.stream(), outdatedEntries.stream()).sorted().toList();
+  }
+
+  /** Returns the entries that fail the run. */
+  public List<Notice> failingEntries() {
+    return failOnStale ? entriesToPrune() : List.of();
   }
 
   /** Returns the baselined and the preexisting findings. */
@@ -35,6 +59,8 @@ public record KnownFindings(
     return new KnownFindings(
         baselined.stream().filter(kept).toList(),
         preexisting.stream().filter(kept).toList(),
-        staleEntries);
+        staleEntries,
+        outdatedEntries,
+        failOnStale);
   }
 }

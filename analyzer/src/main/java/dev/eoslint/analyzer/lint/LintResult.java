@@ -245,7 +245,7 @@ public record LintResult(
         accepted.all().flatMap(each -> each.unfolded().stream()).collect(Collectors.toSet());
     return with(
             withParts(part -> !closed.contains(part)),
-            Stream.of(notices, notes, accepted.staleEntries())
+            Stream.of(notices, notes, accepted.entriesToPrune())
                 .flatMap(List::stream)
                 .sorted()
                 .toList(),

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.dialect.effect.catalogue.DeclaredClient;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.lint.account.MainCheck;
 import dev.eoslint.analyzer.lint.account.MainCheckAccount;
+import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.RuntimeFacts;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Severity;
@@ -42,6 +43,7 @@ import java.util.function.Consumer;
  * @param selective whether the rules were chosen for this run alone, so that pipelines which none
  *     of them needs may stay without a verdict
  * @param failOnUnchecked whether what a main check could not decide is an error
+ * @param failOnStaleBaseline whether a baseline that needs pruning makes the run fail
  */
 public record LintSettings(
     List<String> excludes,
@@ -60,7 +62,8 @@ public record LintSettings(
     boolean strict,
     Severity minimumSeverity,
     boolean selective,
-    boolean failOnUnchecked) {
+    boolean failOnUnchecked,
+    boolean failOnStaleBaseline) {
 
   /** Copies the collections. */
   public LintSettings {
@@ -69,6 +72,46 @@ public record LintSettings(
     clients = List.copyOf(clients);
     overrides = List.copyOf(overrides);
     guarantees = List.copyOf(guarantees);
+  }
+
+  /** Creates settings under which a stale baseline fails no run. */
+  public LintSettings(
+      List<String> excludes,
+      boolean includeTests,
+      FailingLevel failOn,
+      Confidence minimumConfidence,
+      Optional<KafkaVersion> kafkaVersion,
+      Map<String, RuleSetting> rules,
+      List<DeclaredClient> clients,
+      boolean failOnGaps,
+      Optional<DocsUrl> docsUrl,
+      RuntimeFacts runtime,
+      List<PathOverride> overrides,
+      List<GuaranteeSetting> guarantees,
+      LibrarySettings libraries,
+      boolean strict,
+      Severity minimumSeverity,
+      boolean selective,
+      boolean failOnUnchecked) {
+    this(
+        excludes,
+        includeTests,
+        failOn,
+        minimumConfidence,
+        kafkaVersion,
+        rules,
+        clients,
+        failOnGaps,
+        docsUrl,
+        runtime,
+        overrides,
+        guarantees,
+        libraries,
+        strict,
+        minimumSeverity,
+        selective,
+        failOnUnchecked,
+        false);
   }
 
   /** Creates settings under which an undecided main check is no finding. */
@@ -333,6 +376,11 @@ public record LintSettings(
     return with(copy -> copy.failOnUnchecked = fail);
   }
 
+  /** Returns these settings with a baseline that needs pruning failing the run, or not. */
+  public LintSettings withFailOnStaleBaseline(boolean fail) {
+    return with(copy -> copy.failOnStaleBaseline = fail);
+  }
+
   /** Returns these settings with reports linking to the rule pages at {@code url}. */
   public LintSettings withDocsUrl(DocsUrl url) {
     return with(copy -> copy.docsUrl = Optional.of(url));
@@ -400,6 +448,12 @@ public record LintSettings(
     return with(copy -> copy.libraries = others);
   }
 
+  /** Returns the severity that is chosen for a rule in a file, given relative to the root. */
+  @Internal
+  public Optional<Severity> severityIn(String rule, String file) {
+    return ruleIn(rule, file).flatMap(RuleSetting::severity);
+  }
+
   Optional<RuleSetting> ruleIn(String rule, String file) {
     RuleSetting setting = rules.get(rule);
     for (PathOverride override : overrides) {
@@ -435,7 +489,8 @@ public record LintSettings(
         copy.strict,
         copy.minimumSeverity,
         copy.selective,
-        copy.failOnUnchecked);
+        copy.failOnUnchecked,
+        copy.failOnStaleBaseline);
   }
 
   private final class MutableCopy {
@@ -455,6 +510,7 @@ public record LintSettings(
     boolean strict = strict();
     boolean selective = selective();
     boolean failOnUnchecked = failOnUnchecked();
+    boolean failOnStaleBaseline = failOnStaleBaseline();
     Severity minimumSeverity = minimumSeverity();
   }
 }

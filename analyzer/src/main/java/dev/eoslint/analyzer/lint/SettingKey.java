@@ -16,6 +16,8 @@ enum SettingKey {
   EXCLUDE("exclude", "Patterns of paths that are not read."),
   FAIL_ON("failOn", "The lowest severity that fails the run."),
   FAIL_ON_GAPS("failOnGaps", "Whether a coverage gap that is not advisory fails the run."),
+  FAIL_ON_STALE_BASELINE(
+      "failOnStaleBaseline", "Whether a baseline that needs pruning fails the run."),
   FAIL_ON_UNCHECKED("failOnUnchecked", "Whether what a main check could not decide is an error."),
   GUARANTEES("guarantees", "The guarantees that pipelines must keep, by id or name."),
   INCLUDE_TESTS("includeTests", "Whether test sources are analyzed."),
@@ -37,6 +39,7 @@ enum SettingKey {
           DOCS_URL,
           FAIL_ON,
           FAIL_ON_GAPS,
+          FAIL_ON_STALE_BASELINE,
           FAIL_ON_UNCHECKED,
           INCLUDE_TESTS,
           KAFKA_VERSION,

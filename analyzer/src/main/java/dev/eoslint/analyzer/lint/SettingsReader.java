@@ -89,6 +89,8 @@ final class SettingsReader {
               .ifPresent(pattern -> settings = settings.withExcludes(List.of(pattern)));
       case INCLUDE_TESTS -> truth(entry).ifPresent(on -> settings = settings.withIncludeTests(on));
       case FAIL_ON_GAPS -> truth(entry).ifPresent(on -> settings = settings.withFailOnGaps(on));
+      case FAIL_ON_STALE_BASELINE ->
+          truth(entry).ifPresent(on -> settings = settings.withFailOnStaleBaseline(on));
       case FAIL_ON_UNCHECKED ->
           truth(entry).ifPresent(on -> settings = settings.withFailOnUnchecked(on));
       case STRICT -> truth(entry).ifPresent(on -> settings = settings.withStrict(on));

@@ -54,7 +54,12 @@ public final class SettingsSchema {
       case EFFECTS -> list(effect());
       case EXCLUDE, PEERS -> list(STRING);
       case FAIL_ON -> oneOf(FailingLevel.words());
-      case FAIL_ON_GAPS, FAIL_ON_UNCHECKED, INCLUDE_TESTS, READ_LIBRARIES, STRICT ->
+      case FAIL_ON_GAPS,
+          FAIL_ON_STALE_BASELINE,
+          FAIL_ON_UNCHECKED,
+          INCLUDE_TESTS,
+          READ_LIBRARIES,
+          STRICT ->
           Map.of("type", "boolean");
       case GUARANTEES ->
           Map.of(

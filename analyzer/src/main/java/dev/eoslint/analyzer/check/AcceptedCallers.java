@@ -1,0 +1,102 @@
+package dev.eoslint.analyzer.check;
+
+import dev.eoslint.analyzer.baseline.CallerKey;
+import dev.eoslint.analyzer.lint.EffectCallers.Caller;
+import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.model.Flow;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.rule.Finding;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Compares the pipelines that make a reported call with those that its baseline entry names. Unlike
+ * {@link AddedCallers}, it knows the earlier ones only by their names.
+ */
+final class AcceptedCallers {
+
+  /**
+   * How the callers have changed since an entry was written.
+   *
+   * @param added those that the entry does not accept
+   * @param outdated whether it names one that was renamed or no longer makes the call
+   * @param updated what the entry names when it is written anew
+   */
+  record Change(List<Caller> added, boolean outdated, List<CallerKey> updated) {}
+
+  private final LintResult result;
+  private final Predicate<String> reported;
+  private final Map<Site, CallerKey> keys = new HashMap<>();
+
+  AcceptedCallers(LintResult result, Predicate<String> reported) {
+    this.result = result;
+    this.reported = reported;
+  }
+
+  /** Takes what the entry names. One that names no caller accepts all. */
+  Change since(List<CallerKey> named, Finding finding) {
+    // All severities are recorded, since strict mode must not make an old caller look new.
+    List<Caller> all = result.owners().callers().atAnySeverity(finding);
+    List<Caller> unnamed = new ArrayList<>(all);
+    List<CallerKey> missing = new ArrayList<>(named);
+    removePairs(missing, unnamed, CallerKey::equals);
+    List<CallerKey> unseen = missing.stream().filter(key -> !isSeen(key)).toList();
+    missing.removeAll(unseen);
+    boolean outdated = !missing.isEmpty();
+
+    // A renamed overload leaves its old name in the class, so any listener there may stand in.
+    removePairs(missing, unnamed, (old, key) -> old.file().equals(key.file()));
+    // A listener that is still there was not renamed, and so excuses no new one.
+    missing.removeIf(old -> pipelinesIn(old.file()).anyMatch(old::equals));
+    removePairs(missing, unnamed, (old, key) -> old.symbol().equals(key.symbol()));
+    List<Caller> harmful =
+        result.owners().callers().of(finding).stream()
+            .filter(caller -> unnamed.stream().map(this::keyOf).anyMatch(keyOf(caller)::equals))
+            .toList();
+    boolean grown = harmful.size() > missing.size();
+
+    List<Caller> recorded = new ArrayList<>(all);
+    if (grown) {
+      unnamed.stream().filter(caller -> !caller.isSelected(reported)).forEach(recorded::remove);
+    }
+    return new Change(
+        grown && !named.isEmpty()
+            ? harmful.stream().filter(caller -> caller.isSelected(reported)).toList()
+            : List.of(),
+        outdated,
+        Stream.concat(unseen.stream(), recorded.stream().map(this::keyOf)).toList());
+  }
+
+  private void removePairs(
+      List<CallerKey> before, List<Caller> now, BiPredicate<CallerKey, CallerKey> match) {
+    Pairs.remove(before, now, (old, caller) -> match.test(old, keyOf(caller)));
+  }
+
+  /** A run on one application does not see the pipelines of the others. */
+  private boolean isSeen(CallerKey caller) {
+    return caller.isFileGone(result.root())
+        || (RunScope.isComplete(result)
+            && result.sources().file(caller.file()).isPresent()
+            && (reported.test(caller.file()) || pipelinesIn(caller.file()).findAny().isPresent()));
+  }
+
+  private Stream<CallerKey> pipelinesIn(String file) {
+    return result.owners().callers().pipelines().stream()
+        .map(Flow::entry)
+        .filter(entry -> entry.file().equals(file))
+        .map(this::keyAt);
+  }
+
+  private CallerKey keyOf(Caller caller) {
+    return keyAt(caller.pipeline().entry());
+  }
+
+  private CallerKey keyAt(Site entry) {
+    return keys.computeIfAbsent(entry, site -> CallerKey.of(site, result.sources()));
+  }
+}
