@@ -21,8 +21,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The last resort where the way of a setting to its client is lost: if all {@link Definitions} of
- * the application agree, the client is assumed to get that value.
+ * The fallback for a setting that could not be traced to its client: if all {@link Definitions} of
+ * the key in the application agree, the client is assumed to get that value.
  */
 final class KeySearch {
   private static final String ISOLATION = "isolation.level";
@@ -120,7 +120,8 @@ final class KeySearch {
   }
 
   /**
-   * No unread file or call is the source of its settings, so they were lost within the application.
+   * Returns whether a transactional pipeline uses the consumer, and the application itself builds
+   * its settings. They may be merged with an unread file or call, but do not come from one.
    */
   private boolean isTransactionalAndMadeHere(ClientFact consumer) {
     ClientConfig own = consumer.configs().get(0);
@@ -137,8 +138,12 @@ final class KeySearch {
   }
 
   /**
-   * A map of which no key is known often begins in a helper for all maps, so a missing key belongs
-   * at the consumer.
+   * Returns the consumer's configuration on the assumption that the code which could not be
+   * followed sets nothing, so that a missing key has its default.
+   *
+   * <p>A missing key is normally reported where the settings map is created. If none of the map's
+   * keys is known, that place is often a helper that builds the maps of all clients. It is dropped,
+   * so the finding is reported where the consumer is created.
    */
   private static ClientConfig withDefaults(ClientConfig own) {
     return new ClientConfig(
@@ -161,7 +166,11 @@ final class KeySearch {
                 new AssumedSettings(consumer.creation(), model.consumer(source), Optional.of(key)));
   }
 
-  /** Code that runs shows its constant to be meant. A file may be one that nothing loads. */
+  /**
+   * Assumes that a constant transactional id which reaches no known client belongs to the producer
+   * whose id is unknown. An id in code that runs always counts. Any other, as in a file that
+   * nothing may load, counts only if the application has a producer and holds its own settings.
+   */
   private void assumeId() {
     List<Setting> all = definitions.of(UnusedSettings.TRANSACTIONAL_ID);
     boolean filesCount = keepsItsSettings() && !use.producers().isEmpty();
@@ -191,7 +200,11 @@ final class KeySearch {
         && !use.origins().contains(definition.site());
   }
 
-  /** A framework that has names of its own for the keys reads no file with Kafka's. */
+  /**
+   * Returns whether the value of {@code key} could not be traced to the client. That is never
+   * assumed for a framework with its own names for the keys, because a definition under Kafka's
+   * name would not reach its clients.
+   */
   private static boolean isLost(ClientFact client, String key) {
     return client.configs().stream()
         .allMatch(
@@ -219,7 +232,11 @@ final class KeySearch {
         && !configurations.hasUnreadPropertySources();
   }
 
-  /** The value may stand under a key of the application's own. A database has such a level too. */
+  /**
+   * Returns whether the project mentions the value {@code read_committed} under any key, since the
+   * application may use a key of its own. A bare {@code READ_COMMITTED} in code does not count,
+   * because databases have an isolation level of that name too.
+   */
   private boolean asksForCommittedRecords() {
     return module
             .project()

@@ -8,15 +8,20 @@ import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.Words;
 
 /**
- * The signs that a call without source both leaves the process and adds something, as {@code
- * gateway.charge(order)} on an injected client does. Without them, it is only an info.
+ * Guesses from names whether a call without source code changes another system in a way that a
+ * retry would repeat, as {@code gateway.charge(order)} on an injected client does. If the names do
+ * not suggest that, a finding on the call is only an info.
  */
 record CommandSigns(Invocation call, Collaborator target) {
   boolean arePresent() {
     return adds() && leavesProcess();
   }
 
-  /** A call that is given a function may only run it, so a vague verb is not enough there. */
+  /**
+   * Returns whether a second call seems to have a second effect. If the verb does not tell, as in
+   * {@code payments.process(order)}, a business word in the names decides. A call that takes a
+   * lambda is exempt from that guess, because it may do nothing but run the lambda.
+   */
   private boolean adds() {
     OperationName name = target.operation(call.method());
     return name.mayAdd()
@@ -26,7 +31,11 @@ record CommandSigns(Invocation call, Collaborator target) {
             && target.guesser().occursIn(Guess.BUSINESS_WORD, target.describe(call.method())));
   }
 
-  /** Nothing in memory is charged or mailed, but much is added to, written or posted. */
+  /**
+   * Returns whether the call seems to reach another system. A verb such as "charge" is enough.
+   * Verbs such as "add", "write" and "post" also fit a list or an in-process event bus, so they
+   * count only if the names also mention an external system.
+   */
   private boolean leavesProcess() {
     OperationName name = target.operation(call.method());
     return (name.changes()
@@ -40,7 +49,11 @@ record CommandSigns(Invocation call, Collaborator target) {
                         && !(word.equals("service") && makesResult(name)));
   }
 
-  /** Any bean can be called a service, as in {@code pdf = pdfService.createPdf(order)}. */
+  /**
+   * Returns whether the call seems only to build a value, as in {@code pdf =
+   * pdfService.createPdf(order)}. The word "service" is then no sign of a remote call, since many
+   * local beans have it in their name.
+   */
   private boolean makesResult(OperationName name) {
     return name.hasOnly(Guess.IN_MEMORY_VERB) && !Syntax.isDropped(call.site(), call.frame());
   }

@@ -93,7 +93,10 @@ public record WriteDescription(
   }
 
   /**
-   * Returns the simplest call that behaves in this way, for a publisher to carry to its subscriber.
+   * Rebuilds a description from the result of judging one, such as a plain insert for {@code
+   * ADDS_OR_FAILS}. The original keys and guards are not restored. This serves callers that have
+   * kept only the result: a reactive write, for example, is judged where its {@code Mono} is built,
+   * but runs where that is subscribed to.
    */
   public static WriteDescription like(Repetition repetition, String harm, Basis basis) {
     WriteDescription plain =
