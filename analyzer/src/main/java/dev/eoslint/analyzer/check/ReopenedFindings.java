@@ -37,6 +37,7 @@ final class ReopenedFindings {
         own.counterexample(),
         own.parts(),
         own.evidence(),
-        own.lowered());
+        own.lowered(),
+        own.circumstances());
   }
 }

@@ -72,7 +72,8 @@ record FindingMaker(LintSettings settings, Predicate<Problem> isPromised) {
         problem.counterexample(),
         List.of(),
         problem.evidence(),
-        lowered);
+        lowered,
+        problem.circumstances());
   }
 
   private static String whyLowered(Problem problem) {
@@ -138,6 +139,7 @@ record FindingMaker(LintSettings settings, Predicate<Problem> isPromised) {
         run,
         parts,
         old.evidence(),
-        old.lowered());
+        old.lowered(),
+        old.circumstances());
   }
 }

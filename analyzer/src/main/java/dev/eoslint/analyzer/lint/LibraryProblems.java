@@ -147,6 +147,8 @@ record LibraryProblems(List<Flow> flows, Peers peers) {
         problem.counterexample(),
         problem.mitigation(),
         problem.causes(),
-        problem.evidence());
+        problem.evidence(),
+        problem.proof(),
+        problem.circumstances());
   }
 }

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.model.Environments;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.SideWork;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.rule.Circumstance;
 import dev.eoslint.analyzer.rule.Mitigation;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.RelatedSite;
@@ -58,12 +59,18 @@ record MitigationPolicy(
     }
     return mitigationOf(problem, rule)
         .filter(mitigation -> counts(mitigation, problem))
-        .map(
-            mitigation ->
-                problem
-                    .withSeverity(Severity.INFO)
-                    .withWhy((problem.why() + " " + reason(mitigation)).strip()))
+        .map(mitigation -> asInfo(problem, mitigation))
         .orElse(problem);
+  }
+
+  private static Problem asInfo(Problem problem, Mitigation mitigation) {
+    Problem info =
+        problem
+            .withSeverity(Severity.INFO)
+            .withWhy((problem.why() + " " + reason(mitigation)).strip());
+    return mitigation == Mitigation.LOCAL_USE
+        ? info.withCircumstance(Circumstance.LOCAL_USE)
+        : info;
   }
 
   /** The place alone tells local use, so no rule has to. */

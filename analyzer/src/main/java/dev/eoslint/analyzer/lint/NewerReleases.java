@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionalIdentity;
 import dev.eoslint.analyzer.project.NewerRelease;
+import dev.eoslint.analyzer.rule.Circumstance;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.RelatedSite;
 import dev.eoslint.analyzer.rule.RuleDescription;
@@ -58,7 +59,10 @@ record NewerReleases(List<NewerRelease> releases, KafkaApplication application) 
             .formatted(to == Severity.INFO ? "an info" : "a warning", release.release());
     return from == to
         ? problem
-        : problem.withSeverity(to).withWhy((problem.why() + " " + reason).strip());
+        : problem
+            .withSeverity(to)
+            .withCircumstance(Circumstance.NEWER_RELEASE)
+            .withWhy((problem.why() + " " + reason).strip());
   }
 
   /**

@@ -93,7 +93,8 @@ record Redaction(SecretMask secrets) {
         finding.counterexample().mapTexts(this::of),
         finding.parts().stream().map(this::of).toList(),
         finding.evidence(),
-        finding.lowered());
+        finding.lowered(),
+        finding.circumstances());
   }
 
   private Coverage of(Coverage coverage) {

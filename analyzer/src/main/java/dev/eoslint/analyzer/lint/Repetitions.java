@@ -65,6 +65,7 @@ final class Repetitions {
         own.counterexample(),
         parts,
         own.evidence(),
-        own.lowered());
+        own.lowered(),
+        own.circumstances());
   }
 }

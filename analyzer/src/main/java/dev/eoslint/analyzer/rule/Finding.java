@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.rule;
 
 import dev.eoslint.analyzer.model.Counterexample;
 import dev.eoslint.analyzer.model.EvidenceClass;
+import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.Site;
 import java.util.Comparator;
 import java.util.List;
@@ -25,6 +26,7 @@ import java.util.Optional;
  *     {@code site}; otherwise empty
  * @param evidence what a finding on a loss or duplicate rests on; empty for other findings
  * @param lowered whether it is an info only because of that evidence, and a warning in a strict run
+ * @param circumstances the facts that can make it less severe than its rule
  */
 public record Finding(
     String rule,
@@ -39,7 +41,8 @@ public record Finding(
     Counterexample counterexample,
     List<Finding> parts,
     Optional<EvidenceClass> evidence,
-    boolean lowered)
+    boolean lowered,
+    @Internal List<Circumstance> circumstances)
     implements Comparable<Finding> {
 
   /** Orders errors, warnings, lowered findings and then the other infos. */
@@ -58,6 +61,39 @@ public record Finding(
     related = List.copyOf(related);
     path = List.copyOf(path);
     parts = List.copyOf(parts);
+    circumstances = List.copyOf(circumstances);
+  }
+
+  /** Creates a finding without circumstances. */
+  public Finding(
+      String rule,
+      Severity severity,
+      Confidence confidence,
+      String message,
+      Site site,
+      List<RelatedSite> related,
+      List<RelatedSite> path,
+      String why,
+      String fix,
+      Counterexample run,
+      List<Finding> parts,
+      Optional<EvidenceClass> evidence,
+      boolean lowered) {
+    this(
+        rule,
+        severity,
+        confidence,
+        message,
+        site,
+        related,
+        path,
+        why,
+        fix,
+        run,
+        parts,
+        evidence,
+        lowered,
+        List.of());
   }
 
   /** Creates a finding without an evidence class. */

@@ -32,6 +32,7 @@ import java.util.stream.Stream;
  * @param causes values that it shares with the problems of its rule that one change would settle
  * @param evidence what a loss or duplicate rests on; the run fills it
  * @param proof how far a break of the transaction protocol is proven
+ * @param circumstances the facts that can make it less severe than its rule
  */
 public record Problem(
     Site site,
@@ -47,13 +48,15 @@ public record Problem(
     Optional<Mitigation> mitigation,
     List<Object> causes,
     Optional<EvidenceClass> evidence,
-    @Internal Optional<Proof> proof) {
+    @Internal Optional<Proof> proof,
+    @Internal List<Circumstance> circumstances) {
 
   /** Copies the lists. */
   public Problem {
     related = List.copyOf(related);
     path = List.copyOf(path);
     causes = List.copyOf(causes);
+    circumstances = List.copyOf(circumstances);
   }
 
   /** Creates a problem without a proof. */
@@ -85,7 +88,8 @@ public record Problem(
         mitigation,
         causes,
         evidence,
-        Optional.empty());
+        Optional.empty(),
+        List.of());
   }
 
   /** Creates a problem that shares no cause with others. */
@@ -264,6 +268,14 @@ public record Problem(
     return with(copy -> copy.proof = Optional.of(own));
   }
 
+  /** Returns this problem with one more circumstance. */
+  @Internal
+  public Problem withCircumstance(Circumstance added) {
+    return with(
+        copy ->
+            copy.circumstances = Stream.concat(circumstances.stream(), Stream.of(added)).toList());
+  }
+
   private Problem with(Consumer<MutableCopy> change) {
     MutableCopy copy = new MutableCopy();
     change.accept(copy);
@@ -281,7 +293,8 @@ public record Problem(
         copy.mitigation,
         copy.causes,
         copy.evidence,
-        copy.proof);
+        copy.proof,
+        copy.circumstances);
   }
 
   private final class MutableCopy {
@@ -297,5 +310,6 @@ public record Problem(
     List<Object> causes = causes();
     Optional<EvidenceClass> evidence = evidence();
     Optional<Proof> proof = proof();
+    List<Circumstance> circumstances = circumstances();
   }
 }

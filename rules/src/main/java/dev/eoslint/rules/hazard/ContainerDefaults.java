@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.model.DeliveryHazard.ContainerDefault;
 import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.rule.Circumstance;
 import dev.eoslint.analyzer.rule.Mitigation;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Severity;
@@ -27,7 +28,8 @@ public final class ContainerDefaults {
   }
 
   private static Problem problem(ContainerDefault hazard, Flow flow) {
-    Problem problem = new HazardText("", "", "").at(hazard);
+    Problem problem =
+        new HazardText("", "", "").at(hazard).withCircumstance(Circumstance.CONTAINER_DEFAULT);
     // A factory that is not in the sources has no place, so its listeners share a cause.
     problem =
         hazard.site().equals(hazard.listener())
