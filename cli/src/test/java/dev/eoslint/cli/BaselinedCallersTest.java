@@ -83,6 +83,14 @@ final class BaselinedCallersTest {
   }
 
   @Test
+  void listenerOfALibraryIsOneCallerForAllApplications() throws IOException {
+    addListener(project, SharedLibraryProject.LIBRARY, "Fines", CHARGE);
+    project.run("baseline");
+
+    assertThat(project.read(BASELINE)).containsOnlyOnce("#Fines.on");
+  }
+
+  @Test
   void listenerThatNoLongerCallsExcusesNoNewOne() throws IOException {
     addListener(project, RENTALS, "Starts", "");
     addListener(project, RENTALS, "Upgrades", CHARGE);

@@ -36,6 +36,7 @@ final class Scheduler {
     UnitSelection selection = new UnitSelection(workspace, units);
     analyse(selection.reading(reported));
     if (analysed.size() < units.size()) {
+      analyse(selection.sharingListeners(reported, analysed));
       analyse(selection.connectedTo(analysed));
     }
     Map<AnalysisUnit, UnitFacts> ordered = new LinkedHashMap<>();

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.config.spring.SpringEnvironment;
 import dev.eoslint.analyzer.coverage.Inventory;
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.CreatedTopic;
+import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.TransactionalIdentity;
 import dev.eoslint.analyzer.model.Value;
@@ -35,32 +36,49 @@ record UnitSelection(Workspace workspace, List<AnalysisUnit> units) {
     if (files.stream().anyMatch(UnitSelection::mayBeInfrastructure)) {
       return units;
     }
-    Set<ApplicationModule> owners =
-        files.stream()
-            .map(file -> workspace.modules().owning(file.path()))
-            .collect(Collectors.toSet());
+    Set<ApplicationModule> owners = ownersOf(files);
+    return withTheirUsers(
+        units.stream().filter(unit -> !Collections.disjoint(owners, unit.classPath())).toList());
+  }
+
+  /**
+   * Returns the shared libraries of {@code files} with listeners that no analysed unit has run. A
+   * framework may start these, although no application calls them.
+   */
+  List<AnalysisUnit> sharingListeners(
+      List<SourceFile> files, Map<AnalysisUnit, UnitFacts> analysed) {
     Set<ApplicationModule> used =
-        owners.stream()
+        ownersOf(files).stream()
             .flatMap(owner -> workspace.modules().partsOf(owner).stream())
+            .collect(Collectors.toSet());
+    Set<String> run =
+        analysed.values().stream()
+            .flatMap(facts -> facts.model().flows().stream())
+            .filter(flow -> flow.origin().kind() == Flow.Kind.LISTENER)
+            .map(flow -> flow.entry().file())
             .collect(Collectors.toSet());
     return withTheirUsers(
         units.stream()
+            .filter(unit -> unit.kind() == AnalysisUnit.Kind.SHARED_LIBRARY)
+            .filter(unit -> !Collections.disjoint(used, unit.members()))
             .filter(
                 unit ->
-                    !Collections.disjoint(owners, unit.classPath()) || sharesListeners(unit, used))
+                    Inventory.filesWithListeners(workspace.files().treeOf(unit.members()))
+                        .anyMatch(file -> !run.contains(file.path())))
             .toList());
   }
 
-  /** A framework starts the listeners of a shared library, although no application calls them. */
-  private boolean sharesListeners(AnalysisUnit unit, Set<ApplicationModule> used) {
-    return unit.kind() == AnalysisUnit.Kind.SHARED_LIBRARY
-        && !Collections.disjoint(used, unit.members())
-        && Inventory.mayHaveListeners(workspace.files().treeOf(unit.members()));
+  private Set<ApplicationModule> ownersOf(List<SourceFile> files) {
+    return files.stream()
+        .map(file -> workspace.modules().owning(file.path()))
+        .collect(Collectors.toSet());
   }
 
   private static boolean mayBeInfrastructure(SourceFile file) {
     return switch (file.kind()) {
-      case JAVA, OTHER_JVM_SOURCE, XML, GRADLE -> false;
+      case JAVA, OTHER_JVM_SOURCE, XML, GRADLE, LUA, MESSAGE_SCHEMA -> false;
+      // Only those that mention Kafka can define a connector or a Flink table.
+      case JSON, SQL -> file.matters();
       default -> !SpringEnvironment.reads(file.path());
     };
   }

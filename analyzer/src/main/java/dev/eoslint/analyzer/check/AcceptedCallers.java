@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiPredicate;
@@ -41,7 +42,7 @@ final class AcceptedCallers {
   /** Takes what the entry names. One that names no caller accepts all. */
   Change since(List<CallerKey> named, Finding finding) {
     // All severities are recorded, since strict mode must not make an old caller look new.
-    List<Caller> all = result.owners().callers().atAnySeverity(finding);
+    List<Caller> all = distinct(result.owners().callers().atAnySeverity(finding));
     List<Caller> unnamed = new ArrayList<>(all);
     List<CallerKey> missing = new ArrayList<>(named);
     removePairs(missing, unnamed, CallerKey::equals);
@@ -55,7 +56,7 @@ final class AcceptedCallers {
     missing.removeIf(old -> pipelinesIn(old.file()).anyMatch(old::equals));
     removePairs(missing, unnamed, (old, key) -> old.symbol().equals(key.symbol()));
     List<Caller> harmful =
-        result.owners().callers().of(finding).stream()
+        distinct(result.owners().callers().of(finding)).stream()
             .filter(caller -> unnamed.stream().map(this::keyOf).anyMatch(keyOf(caller)::equals))
             .toList();
     boolean grown = harmful.size() > missing.size();
@@ -70,6 +71,18 @@ final class AcceptedCallers {
             : List.of(),
         outdated,
         Stream.concat(unseen.stream(), recorded.stream().map(this::keyOf)).toList());
+  }
+
+  /** A library's listener is one caller, since a run may not see all applications that start it. */
+  private List<Caller> distinct(List<Caller> callers) {
+    Map<List<Object>, Caller> byCode = new LinkedHashMap<>();
+    for (Caller caller : callers) {
+      byCode.merge(
+          List.of(caller.pipeline().entry(), caller.pipeline().origin()),
+          caller,
+          (first, later) -> first.isSelected(reported) ? first : later);
+    }
+    return List.copyOf(byCode.values());
   }
 
   private void removePairs(

@@ -56,12 +56,14 @@ public final class Inventory {
         .toList();
   }
 
-  /** Returns whether the main sources name an annotation of listeners. No file is parsed. */
-  public static boolean mayHaveListeners(SourceTree sources) {
+  /** Returns the main sources that name a listener annotation. No file is parsed. */
+  public static Stream<SourceFile> filesWithListeners(SourceTree sources) {
     return sources.mattering(FileKind.JAVA).stream()
         .filter(file -> !file.test() && !file.isInLibrary())
-        .map(file -> sources.text(file).withoutComments().content())
-        .anyMatch(text -> EndpointTable.listenerAnnotations().anyMatch(text::contains));
+        .filter(
+            file ->
+                EndpointTable.listenerAnnotations()
+                    .anyMatch(sources.text(file).withoutComments().content()::contains));
   }
 
   private Stream<Endpoint> find() {

@@ -43,24 +43,25 @@ record Demands(Map<String, Rule> rules, List<RuleDescription> active, LintSettin
    * finding, and what each of them does there decides its severity and its related places.
    */
   Demand widened(Demand demand, List<Finding> findings, List<Flow> flows) {
-    List<Site> places =
+    List<Finding> wanted =
         findings.stream()
             .filter(finding -> finding.severity().isAtLeast(settings.minimumSeverity()))
             .filter(finding -> !needsOf(finding.rule(), true).isEmpty())
-            .map(Finding::site)
             .toList();
     return demand.and(
         flows.stream()
             .filter(flow -> !flow.review().isSearched())
-            .filter(
-                flow ->
-                    places.stream()
-                        .anyMatch(
-                            place ->
-                                FlowPlaces.bearsOn(place, flow)
-                                    || FlowPlaces.isWorkOf(place, flow)))
+            .filter(flow -> wanted.stream().anyMatch(finding -> mayChange(flow, finding)))
             .map(Flow::entry)
             .toList());
+  }
+
+  private boolean mayChange(Flow unsearched, Finding finding) {
+    Site place = finding.site();
+    // Most listeners share settings and helpers, but few are of the kind that a rule reads.
+    return FlowPlaces.isWorkOf(place, unsearched)
+        || (!Collections.disjoint(needsOf(finding.rule(), true), unsearched.review().unsearched())
+            && FlowPlaces.bearsOn(place, unsearched));
   }
 
   /** Returns the rules that could have more findings in the flows that were not searched. */

@@ -29,11 +29,26 @@ final class RepeatedCalls {
   /** A shorter call costs less than forgetting what it may change. */
   private static final int LONG_CALL = 40;
 
+  /**
+   * So many steps of a unit are repeated before any is skipped. If a skipped call turns out to
+   * matter, the whole unit is analyzed again, and a small saving is not worth that risk.
+   */
+  private static final int TOLERATED_STEPS = 10_000;
+
   private final Budget budget;
   private final Relevance relevance;
   private final Map<Call, Run> ofUnit = new HashMap<>();
   private final Map<Call, Run> ofExecution = new HashMap<>();
   private SkipPolicy policy = SkipPolicy.NEVER;
+
+  /** The steps that skipping would have saved in the executions that have ended. */
+  private int avoidableSteps;
+
+  /** The same, with those of the current execution. */
+  private int repeatedSteps;
+
+  /** Whether the current execution may skip; asked once, since that reads all of its events. */
+  private Optional<Boolean> uneventful = Optional.empty();
 
   private record Call(MethodSymbol method, List<Object> inputs) {}
 
@@ -50,11 +65,14 @@ final class RepeatedCalls {
 
   void startExecution() {
     ofExecution.clear();
+    repeatedSteps = avoidableSteps;
+    uneventful = Optional.empty();
   }
 
   /** Says that an entry point has run to its end. */
   void endExecution() {
-    if (!ofExecution.isEmpty() && policy.isUneventful()) {
+    if ((!ofExecution.isEmpty() || repeatedSteps > avoidableSteps) && policy.isUneventful()) {
+      avoidableSteps = repeatedSteps;
       ofUnit.putAll(ofExecution);
     }
   }
@@ -83,11 +101,28 @@ final class RepeatedCalls {
     Run earlier = ofUnit.getOrDefault(call, ofExecution.get(call));
     if (earlier == null) {
       return observe(call, arguments, at, body);
+    } else if (repeatedSteps < TOLERATED_STEPS || !isUneventful()) {
+      return repeat(at, body);
     }
     policy.skipped();
     AbstractValue result = unknown.get();
     earlier.thrown().forEach(exception -> at.exits().throwsFrom(exception, at.state()));
     return Optional.of(result);
+  }
+
+  private boolean isUneventful() {
+    uneventful = uneventful.or(() -> Optional.of(policy.isUneventful()));
+    return uneventful.orElseThrow();
+  }
+
+  private Optional<AbstractValue> repeat(
+      ExecutionContext at, Function<ExecutionContext, Optional<AbstractValue>> body) {
+    int before = repeatedSteps;
+    int start = budget.taken();
+    Optional<AbstractValue> result = body.apply(at);
+    // Not added to the field, or the repeated calls within this one would count twice.
+    repeatedSteps = before + budget.taken() - start;
+    return result;
   }
 
   private Optional<AbstractValue> observe(

@@ -29,8 +29,8 @@ public interface SkipPolicy {
   void skipped();
 
   /**
-   * Returns whether the execution that has just ended did nothing that a later one must be seen to
-   * do as well. Only then may other executions skip its calls.
+   * Returns whether the current execution has so far done nothing that makes all its calls matter.
+   * Only then may it skip calls, or later executions skip its calls.
    */
   boolean isUneventful();
 }
