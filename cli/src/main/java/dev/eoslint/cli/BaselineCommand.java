@@ -18,7 +18,7 @@ import org.apache.commons.cli.Option;
 final class BaselineCommand implements Command {
 
   private static final Option PRUNE =
-      Usage.flag("prune", "Only remove the entries whose finding is gone.");
+      Usage.flag("prune", "Remove stale entries and update the others, but add none.");
 
   private static final Usage USAGE =
       new Usage(

@@ -80,7 +80,7 @@ final class CheckCommand implements Command {
           "[OPTIONS] [PATH...]",
           List.of(
               "Lints the sources and configuration in each PATH.",
-              "An application also gets the findings that harm it in its libraries and deployment files.",
+              "Findings in an application's libraries and deployment files are reported too.",
               "Options override the settings file."
                   + " That is the nearest '.eoslint.yml' or 'eoslint.yml' from the PATHs up to the root:"
                   + " the repository or project around them, which --verbose prints."),

@@ -91,6 +91,62 @@ final class BaselinedCallersTest {
   }
 
   @Test
+  void newListenerOnACallIntoUnreadCodeFails() throws IOException {
+    project.replace(
+        SharedLibraryProject.CLIENT,
+        "public void",
+        "@org.springframework.beans.factory.annotation.Autowired com.bank.PaymentClient bank; public void");
+    project.replace(SharedLibraryProject.CLIENT, "http.post()", "bank.charge(ride); //");
+    project.run("baseline");
+    assertThat(project.findings(GATE)).isEmpty();
+
+    addListener(project, RENTALS, "Upgrades", CHARGE);
+    assertThat(project.findings(GATE)).containsExactly(KEYLESS);
+  }
+
+  @Test
+  void newListenerInTheSameClassFailsButARenamedOverloadPasses() throws IOException {
+    project.replace(
+        STARTS,
+        "void on(",
+        "void on(String id) {} @KafkaListener(topics = \"tows\", groupId = \"tows\") void tow(");
+    assertThat(project.findings(GATE)).containsExactly(KEYLESS);
+
+    project.replace(STARTS, "void tow(", "void on(");
+    project.run("baseline");
+    project.replace(STARTS, "void on(Deposits", "void tow(Deposits");
+    assertThat(project.findings(GATE)).isEmpty();
+  }
+
+  @Test
+  void pruneJoinsTheCallersOfBothSidesOfAMerge() throws IOException {
+    addListener(project, RENTALS, "Upgrades", CHARGE);
+    String line =
+        project
+            .read(BASELINE)
+            .lines()
+            .filter(it -> it.contains("callers"))
+            .findFirst()
+            .orElseThrow();
+    project.replace(BASELINE, line, line + "\n" + line.replace("Starts", "Upgrades"));
+
+    project.run("baseline", "--prune");
+    assertThat(project.read(BASELINE)).containsOnlyOnce("callers");
+    assertThat(project.run(GATE, FAIL_ON_STALE).exitCode()).isZero();
+  }
+
+  @Test
+  void pruneOfOneApplicationKeepsARenamedCallerOfAnother() throws IOException {
+    addListener(project, REPAIRS, "Damages", CHARGE);
+    project.run("baseline");
+    Files.delete(project.root().resolve(STARTS));
+    addListener(project, RENTALS, "Departures", CHARGE);
+
+    project.run("baseline", "--prune", REPAIRS);
+    assertThat(project.findings(GATE)).isEmpty();
+  }
+
+  @Test
   void listenerThatNoLongerCallsExcusesNoNewOne() throws IOException {
     addListener(project, RENTALS, "Starts", "");
     addListener(project, RENTALS, "Upgrades", CHARGE);

@@ -45,6 +45,10 @@ final class StaleBaselineTest {
 
     assertThat(project.findings(GATE, SINCE)).containsExactly(KEYLESS);
     assertThat(project.run(GATE, SINCE).out()).contains("already stale");
+
+    project.replace(CLIENT, "/deposits", "/v2/deposits");
+    project.run("baseline", "--prune");
+    assertThat(project.findings(GATE, SINCE)).containsExactly(KEYLESS);
   }
 
   @Test
@@ -105,6 +109,7 @@ final class StaleBaselineTest {
     Call.Outcome renamed = project.run(GATE);
     assertThat(renamed.exitCode()).isZero();
     assertThat(renamed.err()).contains(BASELINE + ":2:1", "renamed", "eoslint baseline --prune");
+    assertThat(project.run(GATE, RENTALS).err()).contains("renamed");
     assertThat(project.run(GATE, FAIL_ON_STALE).exitCode()).isOne();
 
     project.run("baseline", "--prune");
@@ -115,7 +120,7 @@ final class StaleBaselineTest {
   }
 
   @Test
-  void findingThatHasBecomeLessSevereCannotGetWorseAgain() throws Exception {
+  void findingThatHasBecomeLessSevereAsksForAPrune() throws Exception {
     project.replace(BASELINE, "\"severity\": \"warning\"", "\"severity\": \"error\"");
 
     assertThat(project.run(GATE, FAIL_ON_STALE).exitCode()).isOne();

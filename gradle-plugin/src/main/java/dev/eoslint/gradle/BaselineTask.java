@@ -8,8 +8,10 @@ import org.gradle.api.tasks.options.Option;
 /** Accepts the current findings, so that {@code eoslintCheck} reports only new ones. */
 @UntrackedTask(because = "It changes a file that is under version control.")
 public abstract class BaselineTask extends EoslintTask {
-  /** Only removes the entries whose finding is gone. */
-  @Option(option = "prune", description = "Only removes the entries whose finding is gone.")
+  /** Removes stale entries and updates the others, but adds none. */
+  @Option(
+      option = "prune",
+      description = "Removes stale entries and updates the others, but adds none.")
   public void usePrune(boolean value) {
     override("prune", value);
   }

@@ -89,7 +89,7 @@ public interface EoslintExtension {
   /** Makes {@code eoslintFix} also apply the unsafe fixes. */
   Property<Boolean> getUnsafe();
 
-  /** Makes {@code eoslintBaseline} only remove the entries whose finding is gone. */
+  /** Makes {@code eoslintBaseline} remove stale entries and update the others, but add none. */
   Property<Boolean> getPrune();
 
   /** The maps to write, each {@code NAME} or {@code NAME=FILE}. */

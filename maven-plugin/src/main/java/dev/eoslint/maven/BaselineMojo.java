@@ -23,7 +23,7 @@ public final class BaselineMojo extends AnalysisMojo {
   private final Build build;
 
   /**
-   * Only removes the entries whose finding is gone.
+   * Removes stale entries and updates the others, but adds none.
    *
    * @since 0.1.0
    */

@@ -37,6 +37,7 @@ public final class StaleBaselineFailure {
   }
 
   static String advice(Commands commands) {
-    return "Run '%s', and commit the file.".formatted(commands.prune());
+    return "Run '%s' with the settings of this check, and commit the file."
+        .formatted(commands.prune());
   }
 }

@@ -32,7 +32,7 @@ final class Acceptance {
     this.reported = reported;
     // An entry that the change itself adds is a decision to accept the finding.
     this.returned =
-        match.acceptedBy(earlier.entries()).stream()
+        match.acceptedBy(earlier.baseline()).stream()
             .filter(this::isIntroduced)
             .collect(Collectors.toUnmodifiableSet());
   }

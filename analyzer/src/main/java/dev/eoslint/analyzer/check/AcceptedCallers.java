@@ -30,6 +30,11 @@ final class AcceptedCallers {
    */
   record Change(List<Caller> added, boolean outdated, List<CallerKey> updated) {}
 
+  /**
+   * Marks one of several listeners of one name, which stays in the class if this one is renamed.
+   */
+  private static final String OVERLOADED = "(..)";
+
   private final LintResult result;
   private final Predicate<String> reported;
   private final Map<Site, CallerKey> keys = new HashMap<>();
@@ -46,14 +51,16 @@ final class AcceptedCallers {
     List<Caller> unnamed = new ArrayList<>(all);
     List<CallerKey> missing = new ArrayList<>(named);
     removePairs(missing, unnamed, CallerKey::equals);
-    List<CallerKey> unseen = missing.stream().filter(key -> !isSeen(key)).toList();
+    List<CallerKey> unseen = missing.stream().filter(key -> !isSeen(key, unnamed)).toList();
     missing.removeAll(unseen);
     boolean outdated = !missing.isEmpty();
 
-    // A renamed overload leaves its old name in the class, so any listener there may stand in.
-    removePairs(missing, unnamed, (old, key) -> old.file().equals(key.file()));
     // A listener that is still there was not renamed, and so excuses no new one.
-    missing.removeIf(old -> pipelinesIn(old.file()).anyMatch(old::equals));
+    missing.removeIf(
+        old ->
+            !old.symbol().endsWith(OVERLOADED)
+                && entriesIn(old.file()).map(this::keyAt).anyMatch(old::equals));
+    removePairs(missing, unnamed, (old, key) -> old.file().equals(key.file()));
     removePairs(missing, unnamed, (old, key) -> old.symbol().equals(key.symbol()));
     List<Caller> harmful =
         distinct(result.owners().callers().of(finding)).stream()
@@ -91,18 +98,24 @@ final class AcceptedCallers {
   }
 
   /** A run on one application does not see the pipelines of the others. */
-  private boolean isSeen(CallerKey caller) {
-    return caller.isFileGone(result.root())
-        || (RunScope.isComplete(result)
-            && result.sources().file(caller.file()).isPresent()
-            && (reported.test(caller.file()) || pipelinesIn(caller.file()).findAny().isPresent()));
+  private boolean isSeen(CallerKey caller, List<Caller> unnamed) {
+    if (caller.isFileGone(result.root())) {
+      // Outside the selection, it may live on under a name that this run does not see.
+      return reported.test(caller.file())
+          || unnamed.stream()
+              .map(this::keyOf)
+              .anyMatch(key -> !reported.test(key.file()) || key.symbol().equals(caller.symbol()));
+    }
+    return RunScope.isComplete(result)
+        && result.sources().file(caller.file()).isPresent()
+        && (reported.test(caller.file()) || entriesIn(caller.file()).findAny().isPresent());
   }
 
-  private Stream<CallerKey> pipelinesIn(String file) {
+  private Stream<Site> entriesIn(String file) {
     return result.owners().callers().pipelines().stream()
         .map(Flow::entry)
         .filter(entry -> entry.file().equals(file))
-        .map(this::keyAt);
+        .distinct();
   }
 
   private CallerKey keyOf(Caller caller) {
@@ -110,6 +123,15 @@ final class AcceptedCallers {
   }
 
   private CallerKey keyAt(Site entry) {
-    return keys.computeIfAbsent(entry, site -> CallerKey.of(site, result.sources()));
+    return keys.computeIfAbsent(
+        entry,
+        any -> {
+          CallerKey key = CallerKey.of(entry, result.sources());
+          long namesakes =
+              entriesIn(entry.file())
+                  .filter(other -> CallerKey.of(other, result.sources()).equals(key))
+                  .count();
+          return namesakes > 1 ? new CallerKey(key.file(), key.symbol() + OVERLOADED) : key;
+        });
   }
 }

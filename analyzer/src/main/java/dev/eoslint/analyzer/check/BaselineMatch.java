@@ -11,12 +11,12 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.source.Notice;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -80,7 +80,24 @@ final class BaselineMatch {
 
   /** Returns the pipelines that the finding's entry names. */
   List<CallerKey> namedCallers(Finding finding) {
-    return matching.counterpartOf(finding).map(line -> entry(line).callers()).orElse(List.of());
+    return matching
+        .counterpartOf(finding)
+        .map(this::entry)
+        .map(this::withThoseOfTwins)
+        .orElse(List.of());
+  }
+
+  /** A merge of two branches that each accepted a caller leaves two lines for one call. */
+  private List<CallerKey> withThoseOfTwins(FindingKey entry) {
+    List<CallerKey> all = new ArrayList<>(entry.callers());
+    for (int line : all.isEmpty() ? List.<Integer>of() : idleLines) {
+      FindingKey twin = entry(line);
+      if (twin.rule().equals(entry.rule()) && codeOf(twin).equals(codeOf(entry))) {
+        twin.callers().forEach(all::remove);
+        all.addAll(twin.callers());
+      }
+    }
+    return all;
   }
 
   /** Returns the findings that are new only for some of their callers, with those. */
@@ -98,10 +115,9 @@ final class BaselineMatch {
         .isPresent();
   }
 
-  /** Returns the accepted findings whose entries are among the {@code earlier} ones. */
-  List<Finding> acceptedBy(Collection<FindingKey> earlier) {
-    List<Integer> later = new ArrayList<>(entries.keySet());
-    Pairs.remove(new ArrayList<>(earlier), later, (old, line) -> old.equals(entry(line)));
+  /** Returns the accepted findings whose entries the {@code earlier} baseline had already. */
+  List<Finding> acceptedBy(EarlierBaseline earlier) {
+    Set<Integer> later = earlier.linesAddedIn(entries);
     return findings.keySet().stream()
         .filter(this::accepts)
         .filter(
@@ -110,18 +126,19 @@ final class BaselineMatch {
   }
 
   /** Returns a note in {@code file} for each entry that accepts its finding only loosely. */
-  List<Notice> driftedEntries(String file, Predicate<Drift> wanted) {
+  List<Notice> driftedEntries(String file, Predicate<Finding> shown, Predicate<Drift> wanted) {
     List<Notice> notes = new ArrayList<>();
     for (Finding finding : findings.keySet()) {
-      matching
-          .counterpartOf(finding)
-          .filter(line -> accepts(finding) && scope.covers(entry(line)))
-          .ifPresent(
-              line ->
-                  Drift.between(entry(line), key(finding), callersOf(finding).outdated())
-                      .filter(wanted)
-                      .ifPresent(
-                          drift -> notes.add(note(file, line, drift.describe(entry(line))))));
+      if (scope.isComplete() && acceptingEntry(finding).isPresent()) {
+        int line = matching.counterpartOf(finding).orElseThrow();
+        // A finding in a library may be more severe for an application outside this run.
+        Drift.between(entry(line), key(finding), callersOf(finding).outdated())
+            .filter(
+                drift ->
+                    scope.covers(entry(line)) || (shown.test(finding) && drift != Drift.MILDER))
+            .filter(wanted)
+            .ifPresent(drift -> notes.add(note(file, line, drift.describe(entry(line)))));
+      }
     }
     return notes.stream().sorted().toList();
   }

@@ -178,12 +178,12 @@ public final class Checker {
             result.unfolded().stream().filter(acceptance::isBaselined).toList(),
             acceptance.preexisting(),
             match.staleEntries(file, shownIn(result)),
-            match.driftedEntries(file, Drift::outdatesEntry),
+            match.driftedEntries(file, shownIn(result), Drift::outdatesEntry),
             request.settings().failOnStaleBaseline());
     List<Notice> notes =
         Stream.of(
                 earlier.notes(),
-                match.driftedEntries(file, Predicate.not(Drift::outdatesEntry)),
+                match.driftedEntries(file, shownIn(result), Predicate.not(Drift::outdatesEntry)),
                 match.replacedEntries(file, shownIn(result)),
                 match.vagueEntries(file, known.baselined()))
             .flatMap(List::stream)

@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.check;
 
-import dev.eoslint.analyzer.baseline.BaselineException;
 import dev.eoslint.analyzer.baseline.BaselineFile;
 import dev.eoslint.analyzer.baseline.CurrentFindings;
 import dev.eoslint.analyzer.baseline.FindingKey;
@@ -57,7 +56,7 @@ record MergeBaseRun(
    * @param preexisting the current findings that the merge base has with at least the same severity
    * @param worsened those that it has with a lower one
    * @param introduced those that it is known not to have, or only with a lower one
-   * @param entries those of its baseline
+   * @param baseline its baseline
    * @param addedCallers the pipelines that make the call of a preexisting finding only now
    * @param notes what could not be analyzed in the merge base
    * @param verdicts those of the merge base
@@ -66,16 +65,22 @@ record MergeBaseRun(
       Set<Finding> preexisting,
       Set<Finding> worsened,
       Set<Finding> introduced,
-      List<FindingKey> entries,
+      EarlierBaseline baseline,
       Map<Finding, List<EffectCallers.Caller>> addedCallers,
       List<Notice> notes,
       Supplier<GuaranteeMap> verdicts) {
     static final Outcome NONE =
         new Outcome(
-            Set.of(), Set.of(), Set.of(), List.of(), Map.of(), List.of(), () -> GuaranteeMap.EMPTY);
+            Set.of(),
+            Set.of(),
+            Set.of(),
+            EarlierBaseline.NONE,
+            Map.of(),
+            List.of(),
+            () -> GuaranteeMap.EMPTY);
 
     Outcome withVerdicts(Supplier<GuaranteeMap> others) {
-      return new Outcome(preexisting, worsened, introduced, entries, addedCallers, notes, others);
+      return new Outcome(preexisting, worsened, introduced, baseline, addedCallers, notes, others);
     }
   }
 
@@ -159,7 +164,8 @@ record MergeBaseRun(
 
   private Outcome match(
       LintResult earlier, Map<String, String> renames, CurrentFindings keys, KotlinChanges kotlin) {
-    Map<Finding, FindingKey> earlierKeys = new LinkedHashMap<>(RunKeys.of(earlier).open());
+    CurrentFindings then = RunKeys.of(earlier);
+    Map<Finding, FindingKey> earlierKeys = new LinkedHashMap<>(then.open());
     earlierKeys.replaceAll(
         (finding, key) -> key.withFile(renames.getOrDefault(key.file(), key.file())));
     Matching<Finding> matching = new Matching<>(earlierKeys, keys);
@@ -186,7 +192,7 @@ record MergeBaseRun(
         Set.copyOf(preexisting),
         Set.copyOf(worsened),
         RunScope.isComplete(earlier) ? introduced(earlierKeys, keys) : Set.of(),
-        entriesIn(earlier.root()),
+        EarlierBaseline.of(request, then),
         addedCallers,
         earlier.failures().stream().map(MergeBaseRun::note).distinct().toList(),
         () -> verdicts);
@@ -205,16 +211,6 @@ record MergeBaseRun(
                     .orElse(true))
         .map(Map.Entry::getKey)
         .collect(Collectors.toUnmodifiableSet());
-  }
-
-  private List<FindingKey> entriesIn(Path copy) {
-    Path folder = copy.resolve(request.root().relativize(request.folders().baselineFolder()));
-    try {
-      return List.copyOf(new BaselineFile(copy, folder).read().values());
-    } catch (BaselineException damaged) {
-      // Failing would block the very change that repairs the file.
-      return List.of();
-    }
   }
 
   private static Notice note(Notice failure) {

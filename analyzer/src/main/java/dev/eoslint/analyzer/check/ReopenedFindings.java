@@ -20,7 +20,7 @@ final class ReopenedFindings {
   static Finding returned(Finding finding) {
     return withReason(
         finding,
-        "Its baseline entry does not count, since that was already stale in the merge base.");
+        "Its baseline entry does not count, since that was already stale in the merge base. To accept it again, suppress it, or prune the target branch first.");
   }
 
   private static Finding withReason(Finding own, String reason) {

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.lint;
 
+import dev.eoslint.analyzer.lint.account.MainCheck;
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.Internal;
@@ -9,6 +10,7 @@ import dev.eoslint.analyzer.rule.RelatedSite;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -86,11 +88,15 @@ public final class EffectCallers {
     List<Site> places =
         Stream.concat(Stream.of(single.site()), single.related().stream().map(RelatedSite::site))
             .toList();
+    List<Flow> transactional = flows.stream().filter(Flow::isTransactional).toList();
+    List<Flow> calling = transactional.stream().filter(flow -> repeatsOneOf(places, flow)).toList();
+    if (calling.isEmpty() && MainCheck.of(single.rule()).equals(Optional.of(MainCheck.EFFECTS))) {
+      // A call into code that was not read is not among the effects of its pipeline.
+      calling =
+          transactional.stream().filter(flow -> FlowPlaces.bearsOn(single.site(), flow)).toList();
+    }
     return FlowPlaces.closestTo(
-        Stream.concat(single.path().stream(), single.related().stream()),
-        flows.stream()
-            .filter(flow -> flow.isTransactional() && repeatsOneOf(places, flow))
-            .toList());
+        Stream.concat(single.path().stream(), single.related().stream()), calling);
   }
 
   private static boolean repeatsOneOf(List<Site> places, Flow flow) {
