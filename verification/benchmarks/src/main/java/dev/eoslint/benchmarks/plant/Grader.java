@@ -17,7 +17,7 @@ record Grader(JsonNode report, Path copy, List<Plant> plants) {
         .path("findings")
         .valueStream()
         .filter(finding -> finding.path("severity").asText().matches("warning|error"))
-        .filter(finding -> plant.kind().isReportedBy(finding.path("rule").asText()))
+        .filter(finding -> plant.kind().check().isReportedBy(finding.path("rule").asText()))
         .flatMap(
             finding -> Stream.concat(Stream.of(finding), finding.path("related").valueStream()))
         .anyMatch(place -> shows(place.path("location"), plant))) {
@@ -63,7 +63,7 @@ record Grader(JsonNode report, Path copy, List<Plant> plants) {
     return report
         .path("mainChecks")
         .valueStream()
-        .filter(row -> row.path("check").asText().equals(plant.kind().check()));
+        .filter(row -> row.path("check").asText().equals(plant.kind().check().word()));
   }
 
   private boolean shows(JsonNode location, Plant plant) {

@@ -1,5 +1,6 @@
 package dev.eoslint.benchmarks.plant;
 
+import dev.eoslint.benchmarks.report.MainCheck;
 import java.util.Locale;
 
 /** A kind of planted mistake. */
@@ -21,31 +22,19 @@ enum Kind {
   }
 
   boolean isPost() {
-    return check().equals("effects");
+    return check() == MainCheck.EFFECTS;
   }
 
   boolean provesTransactions() {
     return this == POST_AFTER_BEGIN || this == POST_IN_CALLBACK || this == CONSTANT_ID;
   }
 
-  /** Returns the name of its main check in a report. */
-  String check() {
+  MainCheck check() {
     return switch (this) {
-      case POST_AFTER_BEGIN, POST_IN_CALLBACK, POST_IN_LISTENER -> "effects";
-      case CONSTANT_ID -> "transactional-id";
-      case AUTO_COMMIT_ON, AUTO_COMMIT_ADDED -> "auto-commit";
-      case ISOLATION_REMOVED -> "isolation-level";
+      case POST_AFTER_BEGIN, POST_IN_CALLBACK, POST_IN_LISTENER -> MainCheck.EFFECTS;
+      case CONSTANT_ID -> MainCheck.TRANSACTIONAL_ID;
+      case AUTO_COMMIT_ON, AUTO_COMMIT_ADDED -> MainCheck.AUTO_COMMIT;
+      case ISOLATION_REMOVED -> MainCheck.ISOLATION_LEVEL;
     };
-  }
-
-  boolean isReportedBy(String rule) {
-    return rule.matches(
-        switch (this) {
-          case POST_AFTER_BEGIN, POST_IN_CALLBACK, POST_IN_LISTENER -> ".*external-effect.*";
-          case CONSTANT_ID ->
-              "(hardcoded|fixed)-transactional-id.*|transactional-id-(reused|shared).*";
-          case AUTO_COMMIT_ON, AUTO_COMMIT_ADDED -> "auto-commit-.*";
-          case ISOLATION_REMOVED -> ".*-reads?-uncommitted";
-        });
   }
 }

@@ -67,7 +67,13 @@ public final class EoslintCommand {
    * @throws IOException when the command cannot be started
    */
   public TreeRun lint(String repository, Path tree) throws IOException, InterruptedException {
-    Outcome outcome = run("check", tree);
+    return lint(repository, tree, ".");
+  }
+
+  /** Lints one folder of a tree, given from its root. */
+  public TreeRun lint(String repository, Path tree, String folder)
+      throws IOException, InterruptedException {
+    Outcome outcome = run("check", tree, folder);
     try {
       requireReport(outcome, "findings");
       TreeReport report = TreeReport.parse(repository, outcome.output());
@@ -94,15 +100,16 @@ public final class EoslintCommand {
    * @throws IOException when the command cannot be started or writes no map
    */
   public MapReport map(Path tree) throws IOException, InterruptedException {
-    Outcome outcome = run("map", tree);
+    Outcome outcome = run("map", tree, ".");
     requireReport(outcome, "pipelines");
     return MapReport.parse(outcome.exitCode(), outcome.output());
   }
 
-  private Outcome run(String subcommand, Path tree) throws IOException, InterruptedException {
+  private Outcome run(String subcommand, Path tree, String folder)
+      throws IOException, InterruptedException {
     List<String> arguments = new ArrayList<>(List.of(subcommand, "--format=json"));
     arguments.addAll(options);
-    arguments.add(".");
+    arguments.add(folder);
     return launcher.run(arguments, tree, patience);
   }
 

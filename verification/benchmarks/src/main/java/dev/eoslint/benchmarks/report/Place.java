@@ -14,6 +14,11 @@ public record Place(String file, int firstLine, int lastLine) {
     return file + ":" + firstLine;
   }
 
+  /** Returns whether the two share a line. */
+  public boolean overlaps(Place other) {
+    return file.equals(other.file) && firstLine <= other.lastLine && other.firstLine <= lastLine;
+  }
+
   boolean isInLibrary() {
     return file.contains("!/");
   }

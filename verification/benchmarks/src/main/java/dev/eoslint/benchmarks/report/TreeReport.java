@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * What eoslint reports on one tree.
@@ -13,15 +15,17 @@ import java.util.List;
  * @param findings the findings in the order of the report
  * @param notAnalyzed what was not analysed, as messages with their place
  * @param gaps the coverage gaps
+ * @param unchecked the places that each main check, by its name, has not checked or has set aside
  */
 public record TreeReport(
     int javaFiles,
     int analyzedFiles,
     List<ReportedFinding> findings,
     List<String> notAnalyzed,
-    List<ReportedGap> gaps) {
+    List<ReportedGap> gaps,
+    Map<String, List<Place>> unchecked) {
 
-  static final TreeReport NONE = new TreeReport(0, 0, List.of(), List.of(), List.of());
+  static final TreeReport NONE = new TreeReport(0, 0, List.of(), List.of(), List.of(), Map.of());
 
   /** The version of the format that this class reads. */
   private static final int SCHEMA_VERSION = 1;
@@ -30,6 +34,7 @@ public record TreeReport(
     findings = List.copyOf(findings);
     notAnalyzed = List.copyOf(notAnalyzed);
     gaps = List.copyOf(gaps);
+    unchecked = Map.copyOf(unchecked);
   }
 
   /**
@@ -57,7 +62,20 @@ public record TreeReport(
         summary.path("analyzedFiles").asInt(),
         findings,
         notAnalyzed,
-        Json.list(root.path("coverage").path("gaps"), ReportedGap::of));
+        Json.list(root.path("coverage").path("gaps"), ReportedGap::of),
+        unchecked(root.path("mainChecks")));
+  }
+
+  private static Map<String, List<Place>> unchecked(JsonNode rows) {
+    return rows.valueStream()
+        .filter(
+            row ->
+                row.path("outcome").asText().equals("not-checked")
+                    || row.path("setAside").asBoolean())
+        .collect(
+            Collectors.groupingBy(
+                row -> row.path("check").asText(),
+                Collectors.mapping(Json::place, Collectors.toList())));
   }
 
   private static ReportedFinding finding(String repository, JsonNode node) {

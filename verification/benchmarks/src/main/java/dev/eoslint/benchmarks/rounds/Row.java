@@ -37,6 +37,10 @@ public final class Row {
     return List.of(line.split("\t", -1));
   }
 
+  boolean has(String column) {
+    return columns.contains(column);
+  }
+
   /** Returns the cell in a column. */
   public String text(String column) {
     if (!columns.contains(column)) {
@@ -60,7 +64,7 @@ public final class Row {
     return text(column);
   }
 
-  private IllegalArgumentException malformed(String fault) {
+  IllegalArgumentException malformed(String fault) {
     return new IllegalArgumentException(place + ": " + fault + ".");
   }
 }

@@ -5,13 +5,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Copies one service out of its repository, and inserts the lines that turn Kafka transactions on.
+ * Copies one service out of its repository, and applies the edits that turn Kafka transactions on
+ * or insert mistakes.
  */
 public final class SwitchedCopy {
   private SwitchedCopy() {}
@@ -34,24 +34,31 @@ public final class SwitchedCopy {
         }
       }
     }
-    // From the last line up, so that the numbers of the earlier ones still hold.
-    List<Row> ordered = new ArrayList<>(edits);
-    ordered.sort(Comparator.comparing(edit -> edit.number("after")));
-    Collections.reverse(ordered);
-    for (Row edit : ordered) {
-      insert(copy.resolve(edit.text("file")), edit.number("after"), edit.text("line"));
+    for (String file : edits.stream().map(edit -> edit.text("file")).distinct().toList()) {
+      edit(
+          copy.resolve(file),
+          edits.stream().filter(edit -> edit.text("file").equals(file)).toList());
     }
   }
 
   /** ISO 8859-1 keeps the bytes of any encoding. */
-  private static void insert(Path file, int after, String line) throws IOException {
-    List<String> lines =
-        new ArrayList<>(
-            Files.exists(file) ? Files.readAllLines(file, StandardCharsets.ISO_8859_1) : List.of());
-    if (after > lines.size()) {
-      throw new IOException(file + " has no line " + after + ".");
+  private static void edit(Path file, List<Row> edits) throws IOException {
+    List<String> original =
+        Files.exists(file) ? Files.readAllLines(file, StandardCharsets.ISO_8859_1) : List.of();
+    List<String> lines = new ArrayList<>();
+    int next = 0;
+    for (Row edit :
+        edits.stream().sorted(Comparator.comparing(row -> row.number("after"))).toList()) {
+      int after = edit.number("after");
+      int end = after + (edit.has("delete") ? edit.number("delete") : 0);
+      if (end > original.size()) {
+        throw new IOException(file + " has no line " + end + ".");
+      }
+      lines.addAll(original.subList(Math.min(next, after), after));
+      lines.add(edit.text("line"));
+      next = Math.max(next, end);
     }
-    lines.add(after, line);
+    lines.addAll(original.subList(next, original.size()));
     Files.createDirectories(file.resolveSibling(""));
     Files.write(file, lines, StandardCharsets.ISO_8859_1);
   }

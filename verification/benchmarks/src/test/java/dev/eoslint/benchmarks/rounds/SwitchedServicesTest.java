@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.benchmarks.report.Place;
 import dev.eoslint.benchmarks.report.ReportedFinding;
+import dev.eoslint.benchmarks.report.TreeReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,6 +48,52 @@ final class SwitchedServicesTest {
             "missed: a/b A.java:2",
             "Warnings that are true: 1 of 2",
             "Harmful writes that fail the build: 1 of 2");
+  }
+
+  @Test
+  void replacesLines() throws IOException {
+    write("tree/A.java", "one\ntwo\nthree\n");
+    List<Row> edits =
+        Row.read(
+            write("edits.tsv", "file\tafter\tdelete\tline\nA.java\t1\t1\ta\nA.java\t1\t0\tb\n"));
+    SwitchedCopy.write(root.resolve("tree"), List.of("."), edits, root.resolve("copy"));
+    assertThat(Files.readAllLines(root.resolve("copy/A.java")))
+        .containsExactly("one", "a", "b", "three");
+  }
+
+  @Test
+  void findingOnOneEffectDoesNotCountForAnotherOfItsListener() throws IOException {
+    String row = "a/b\teffects\tA.java:%1$s-%1$s,A.java:9-9\n";
+    ReportedFinding first =
+        new ReportedFinding(
+            "a/b",
+            "external-effect-in-transaction",
+            "warning",
+            "high",
+            "",
+            new Place("A.java", 1, 1),
+            List.of(new Place("A.java", 9, 9)));
+    MistakeGrades grades = new MistakeGrades();
+    grades.add(
+        Row.read(
+            write(
+                "mistakes.tsv",
+                "repo\tcheck\tplaces\n" + row.formatted(1) + row.formatted(2) + row.formatted(3))),
+        Row.read(
+            write(
+                "findings.tsv",
+                "place\trule\tjudgment\nA.java:5\texternal-effect-in-transaction\tfalse\n")),
+        new TreeReport(
+            1,
+            1,
+            List.of(first, finding("warning", 5)),
+            List.of(),
+            List.of(),
+            Map.of("effects", List.of(new Place("A.java", 2, 2)))));
+    assertThat(grades.render())
+        .startsWith("not checked: a/b A.java:2 effects\nmissed: a/b A.java:3 effects\n")
+        .containsPattern("effects +1 +1 +1")
+        .endsWith("False findings: 1 of 2, and 1 not judged\n");
   }
 
   private static ReportedFinding finding(String severity, int line) {
