@@ -13,7 +13,7 @@ assert log =~ /(?m)^\[INFO] Analyzed \d+ files \(1 in depth\) in .+ s\. Checked 
 assert log.contains("[INFO] Report: ${report}")
 
 // A failure of the build, not an error of the plugin.
-assert log =~ /eoslint found 1 (warning|error), and 'failOn' is 'warning': see the lines above/
+assert log =~ /eoslint found 1 (warning|error), and 'failOn' is 'warning':\R.+PriceRelay\.java:27: /
 assert log.contains('mvn eoslint:why -Deoslint.at=src/main/java/com/shelfwise/pricing/PriceRelay.java:27')
 assert log.contains('// eoslint:ignore[hardcoded-transactional-id] REASON')
 assert log.contains('fail only on new ones: mvn eoslint:baseline')

@@ -14,6 +14,8 @@ assert parallel =~ readerLine
 assert parallel =~ writerLine
 assert parallel.count(reader) == 1 && parallel.count(writer) == 1
 assert parallel.count('Analyzed ') == 1
+assert parallel.contains('on project occupancy: eoslint found 1 warning, 2 infos, and')
+assert parallel.contains('on project reservation: eoslint found 1 warning, and')
 // The last two are infos.
 def ofReader = ['transactional-topic-read-uncommitted', 'failure-skipped-then-committed', 'commit-before-processing']
 assert rules('parallel.sarif') == ofReader + ['hardcoded-transactional-id']
@@ -22,7 +24,8 @@ assert rules('parallel.sarif') == ofReader + ['hardcoded-transactional-id']
 def first = log('first.log')
 assert first =~ readerLine
 assert first =~ writerLine
-assert first.contains('on project occupancy: eoslint found 2 warnings, 2 infos')
+assert first.contains('on project occupancy: eoslint found 1 warning, 2 infos, and')
+assert first.contains('Other modules have 1 warning.')
 assert rules('first.sarif') == rules('parallel.sarif')
 
 // The finding depends on the module that is not built.
@@ -40,3 +43,7 @@ assert rules('reservation/target/eoslint/eoslint.sarif') == ['hardcoded-transact
 def named = log('named.log')
 assert named =~ readerLine
 assert named =~ writerLine
+
+def quiet = log('quiet.log')
+assert quiet.count('OccupancyBoard.java:27: warning: ') == 1
+assert quiet.count('ReservationTransactions.java:22: warning: ') == 1

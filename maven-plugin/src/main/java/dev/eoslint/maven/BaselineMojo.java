@@ -40,9 +40,10 @@ public final class BaselineMojo extends AnalysisMojo {
   @Override
   public void execute() throws MojoExecutionException {
     BaselineUpdate update = Analyzer.of(build).updateBaseline(options(Comparison.BASELINE), prune);
+    ProblemLog problems = new ProblemLog(getLog());
     MavenConsoleLines lines = new MavenConsoleLines(update.result());
-    update.result().failures().forEach(failure -> getLog().warn(lines.of(failure)));
-    update.warnings().forEach(warning -> getLog().warn(Printable.lines(warning)));
+    update.result().failures().forEach(failure -> problems.warn(lines.of(failure)));
+    update.warnings().forEach(warning -> problems.warn(Printable.lines(warning)));
     getLog().info(Printable.lines(update.summary()));
   }
 }

@@ -199,7 +199,12 @@ public final class CheckMojo extends GateMojo {
           .pass(
               shared,
               new GoalOutput.Failure(
-                  project.getId(), options, failOnIncomplete, targets.sarif(), build.goalPrefix()));
+                  project.getId(),
+                  options,
+                  failOnIncomplete,
+                  targets.sarif(),
+                  build.goalPrefix(),
+                  /* quiet= */ !getLog().isInfoEnabled()));
       passed = true;
     } finally {
       if (!passed) {
@@ -222,7 +227,7 @@ public final class CheckMojo extends GateMojo {
     if (check.lacksSummary()) {
       List<String> unchecked = build.installedUnchecked();
       if (!unchecked.isEmpty()) {
-        getLog().warn(INSTALLED_UNCHECKED.formatted(String.join(", ", unchecked)));
+        new ProblemLog(getLog()).warn(INSTALLED_UNCHECKED.formatted(String.join(", ", unchecked)));
       }
       ModuleLog.print(
           check.get(new GoalOutput.Summary(report, options.failOn(), build.goalPrefix())),

@@ -63,11 +63,12 @@ public final class FixMojo extends AnalysisMojo {
           .flatMap(change -> new UnifiedDiff(change).text().lines())
           .forEach(getLog()::info);
     }
+    ProblemLog problems = new ProblemLog(getLog());
     MavenConsoleLines notices = new MavenConsoleLines(outcome.remaining());
-    outcome.remaining().failures().forEach(failure -> getLog().warn(notices.of(failure)));
+    outcome.remaining().failures().forEach(failure -> problems.warn(notices.of(failure)));
     FixLines lines = new FixLines(outcome, !diff, build.startFolder());
     lines.fixed().forEach(getLog()::info);
-    lines.notFixed().forEach(getLog()::warn);
+    lines.notFixed().forEach(problems::warn);
     getLog().info(lines.summary());
     if (!outcome.failures().isEmpty()) {
       throw new MojoExecutionException(String.join(" ", lines.failures()));

@@ -63,7 +63,8 @@ sealed interface GoalOutput {
       ReportOptions options,
       boolean failOnIncomplete,
       Path report,
-      String goalPrefix)
+      String goalPrefix,
+      boolean quiet)
       implements GoalOutput {
 
     static final String MESSAGE = "message";
@@ -76,7 +77,7 @@ sealed interface GoalOutput {
             .pronounce(
                 () ->
                     BuildFailure.inMaven(result, options.failOn(), options.workingFolder())
-                        .message(report, analysis.reported()));
+                        .message(report, analysis.reported(), quiet));
       } catch (MojoFailureException failure) {
         to.add(MESSAGE, ModuleLog.withPrefix(String.valueOf(failure.getMessage()), goalPrefix));
       }

@@ -88,7 +88,7 @@ public final class MapMojo extends AnalysisMojo {
     LintResult result = analysis.whole();
     Map<Path, MapFormat> files = files(FileNames.resolve(result.root(), result.summary().home()));
     MavenConsoleLines lines = new MavenConsoleLines(result);
-    result.failures().forEach(failure -> getLog().warn(lines.of(failure)));
+    result.failures().forEach(failure -> new ProblemLog(getLog()).warn(lines.of(failure)));
     ReportOptions options =
         new ReportOptions(
             build.toolVersion(), build.startFolder(), analysis.failOn(), analysis.failOnGaps());

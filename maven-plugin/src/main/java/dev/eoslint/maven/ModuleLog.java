@@ -33,7 +33,9 @@ final class ModuleLog {
     /** What stands for the further infos where they are left out. */
     COUNT_OF_FURTHER_INFOS,
     WARN,
-    ERROR
+    ERROR,
+    /** An error that an IDE would drop or misplace at its own level: see {@link ProblemLog}. */
+    ERROR_AS_WARNING
   }
 
   private final Transcript transcript;
@@ -45,32 +47,29 @@ final class ModuleLog {
     this.prefix = prefix;
   }
 
-  /** Logs each line with a call of its own. */
+  /** Logs each line, but only the first few infos of a rule. */
   static void print(Transcript lines, Log log) {
     print(lines, log, /* allInfos= */ false);
   }
 
   /** Logs each line. Without {@code allInfos}, only the first few infos of a rule are listed. */
   static void print(Transcript lines, Log log, boolean allInfos) {
-    for (Transcript.Part line : lines.parts()) {
-      switch (Level.valueOf(line.channel())) {
+    ProblemLog problems = new ProblemLog(log);
+    for (Transcript.Part part : lines.parts()) {
+      String text = part.text();
+      switch (Level.valueOf(part.channel())) {
         case ENTRY -> {}
-        case DEBUG -> log.debug(line.text());
-        case INFO -> log.info(line.text());
-        case FURTHER_INFO -> {
-          if (allInfos) {
-            log.info(line.text());
-          } else {
-            log.debug(line.text());
-          }
-        }
+        case DEBUG -> log.debug(text);
+        case INFO -> text.lines().forEach(log::info);
+        case FURTHER_INFO -> text.lines().forEach(allInfos ? log::info : log::debug);
         case COUNT_OF_FURTHER_INFOS -> {
           if (!allInfos) {
-            log.info(line.text());
+            log.info(text);
           }
         }
-        case WARN -> log.warn(line.text());
-        case ERROR -> log.error(line.text());
+        case WARN -> problems.warn(text);
+        case ERROR -> problems.error(text);
+        case ERROR_AS_WARNING -> problems.errorAsWarning(text);
       }
     }
   }
@@ -80,10 +79,14 @@ final class ModuleLog {
     MavenConsoleLines lines = new MavenConsoleLines(module);
     Set<Finding> shown = Set.copyOf(lines.shownFindings());
     for (Finding finding : module.inReadingOrder()) {
-      Level level = shown.contains(finding) ? levelOf(finding) : Level.FURTHER_INFO;
+      Level level = shown.contains(finding) ? levelOf(finding, lines) : Level.FURTHER_INFO;
       add(Level.ENTRY, identityOf(finding.unfolded()));
-      add(level, lines.of(finding));
-      lines.details(finding).forEach(line -> add(level, line));
+      String headline =
+          level == Level.ERROR_AS_WARNING ? lines.withSeverity(finding) : lines.of(finding);
+      add(
+          level,
+          Stream.concat(Stream.of(headline), lines.details(finding).stream())
+              .collect(Collectors.joining("\n")));
       Stream.concat(finding.path().stream(), finding.related().stream())
           .forEach(place -> add(Level.DEBUG, "  " + lines.of(place)));
     }
@@ -160,9 +163,15 @@ final class ModuleLog {
     return line.replace("mvn " + PREFIX + ":", "mvn " + prefix + ":");
   }
 
-  private static Level levelOf(Finding finding) {
+  private static Level levelOf(Finding finding, MavenConsoleLines lines) {
     return switch (finding.severity()) {
-      case ERROR -> Level.ERROR;
+      case ERROR ->
+          lines
+                  .fileOf(finding.site())
+                  .filter(file -> ProblemLog.locates(lines.of(finding), file))
+                  .isPresent()
+              ? Level.ERROR
+              : Level.ERROR_AS_WARNING;
       case WARNING -> Level.WARN;
       case INFO -> Level.INFO;
     };

@@ -2,12 +2,14 @@ package dev.eoslint.maven;
 
 import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.reports.MavenConsoleLines;
 import dev.eoslint.reports.ReportNotWritable;
 import dev.eoslint.reports.StaleBaselineFailure;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.MojoFailureException;
 
@@ -33,22 +35,31 @@ record ModuleVerdict(
    */
   void pronounce(Supplier<String> onFindings) throws MojoExecutionException, MojoFailureException {
 
+    MavenConsoleLines lines = new MavenConsoleLines(module);
     if (failOnIncomplete && module.incomplete()) {
       throw new MojoExecutionException(
-          "The analysis is incomplete: the warnings above say what was not analyzed.");
+          listing(
+              "The analysis is incomplete, and 'failOnIncomplete' is set:",
+              module.failures().stream().map(lines::of)));
     }
     if (failOn.isReachedBy(module)) {
       throw new MojoFailureException(onFindings.get());
     }
     if (failOnGaps && !module.coverage().failingGaps().isEmpty()) {
       throw new MojoFailureException(
-          "eoslint could not check everything, and 'failOnGaps' is set: see the coverage gaps"
-              + " above.");
+          listing(
+              "eoslint could not check everything, and 'failOnGaps' is set:",
+              module.coverage().failingGaps().stream().map(lines::of)));
     }
     Optional<String> stale = StaleBaselineFailure.inMaven(module);
     if (stale.isPresent()) {
       throw new MojoFailureException(stale.get());
     }
+  }
+
+  /** A failure names its causes, since {@code -q} hides the warnings about them. */
+  private static String listing(String heading, Stream<String> causes) {
+    return causes.collect(Collectors.joining("\n  ", heading + "\n  ", ""));
   }
 
   /** Ends the build if reports could not be written. That is told rather than any verdict. */

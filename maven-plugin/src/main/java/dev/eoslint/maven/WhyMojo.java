@@ -50,7 +50,7 @@ public final class WhyMojo extends AnalysisMojo {
     AskedPlace place = AskedPlace.parse(at);
     FileAnalysis file = Analyzer.of(build).analyzeFile(options(AskedPlace.COMPARISON), place);
     MavenConsoleLines lines = new MavenConsoleLines(file.result());
-    file.result().failures().forEach(failure -> getLog().warn(lines.of(failure)));
+    file.result().failures().forEach(failure -> new ProblemLog(getLog()).warn(lines.of(failure)));
     ByteArrayOutputStream answer = new ByteArrayOutputStream();
     try {
       new WhyReport(file.path(), place.line(), false, build.toolVersion())

@@ -102,7 +102,7 @@ final class BuildAnalysisTest {
   }
 
   @Test
-  void failureCountsTheWholeBuildAndNamesItsOwnFindingsFirst() {
+  void failureCountsItsOwnFindingsApartFromThoseOfOtherModules() {
     assertThatExceptionOfType(MojoFailureException.class)
         .isThrownBy(
             () ->
@@ -110,7 +110,9 @@ final class BuildAnalysisTest {
                     .pass(
                         new SharedAnalyses.Shared(check, true),
                         verdictOf("orders", FailingLevel.WARNING)))
-        .withMessageMatching("(?s)eoslint found 2 errors.*orders/A.java.*billing/B.java.*");
+        .withMessageMatching(
+            "(?s)eoslint found 1 error,.*orders/A.java.*Other modules have 1 error.*")
+        .withMessageNotContaining("B.java");
   }
 
   @Test
@@ -136,6 +138,7 @@ final class BuildAnalysisTest {
         new ReportOptions("1.0", root, failOn, false),
         false,
         root.resolve("eoslint.sarif"),
-        ModuleLog.PREFIX);
+        ModuleLog.PREFIX,
+        /* quiet= */ false);
   }
 }

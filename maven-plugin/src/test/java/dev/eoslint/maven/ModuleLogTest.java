@@ -84,7 +84,7 @@ final class ModuleLogTest {
         .hasSize(4)
         .endsWith(
             "[INFO] Not shown: 2 more infos (a-rule: 2). To list all, run with -Deoslint.showInfos.");
-    assertThat(full.lines())
+    assertThat(textOf(full))
         .filteredOn(line -> line.startsWith("[INFO]"))
         .hasSize(5)
         .allMatch(line -> line.contains(".java:[1,1] a-rule"));
@@ -144,8 +144,8 @@ final class ModuleLogTest {
 
     assertThat(logged().subList(1, 5))
         .containsExactly(
-            "[ERROR]   call 1: calls 'pay' (B.java:1)",
-            "[ERROR]   see: the transaction begins (C.java:1)",
+            "          call 1: calls 'pay' (B.java:1)",
+            "          see: the transaction begins (C.java:1)",
             "[DEBUG]   " + root.resolve("B.java") + ":[1,1] calls 'pay'",
             "[DEBUG]   " + root.resolve("C.java") + ":[1,1] the transaction begins");
   }
@@ -229,6 +229,14 @@ final class ModuleLogTest {
   private List<String> logged() {
     RecordingLog log = new RecordingLog();
     ModuleLog.print(transcript, log);
-    return log.lines();
+    return textOf(log);
+  }
+
+  /** Leaves out the empty lines between problems, which {@link ProblemLogTest} covers. */
+  private static List<String> textOf(RecordingLog log) {
+    return log.lines().stream()
+        .flatMap(String::lines)
+        .filter(line -> !line.equals("[INFO] "))
+        .toList();
   }
 }

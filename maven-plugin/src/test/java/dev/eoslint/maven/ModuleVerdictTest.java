@@ -49,7 +49,7 @@ final class ModuleVerdictTest {
             () ->
                 new ModuleVerdict(result, FailingLevel.NEVER, false, true)
                     .pronounce(() -> ON_FINDINGS))
-        .withMessageContaining("'failOnGaps'");
+        .withMessageContainingAll("'failOnGaps'", "compose.yml:[1,1]", "It cannot be parsed.");
   }
 
   @Test
@@ -82,7 +82,8 @@ final class ModuleVerdictTest {
             () ->
                 new ModuleVerdict(result, FailingLevel.INFO, true, false)
                     .pronounce(() -> ON_FINDINGS))
-        .withMessageStartingWith("The analysis is incomplete");
+        .withMessageStartingWith("The analysis is incomplete")
+        .withMessageEndingWith("A.java:[1,1] It cannot be parsed.");
   }
 
   @Test

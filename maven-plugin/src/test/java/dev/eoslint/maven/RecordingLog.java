@@ -10,17 +10,28 @@ final class RecordingLog implements Log {
 
   private final List<String> lines = new ArrayList<>();
 
+  private boolean quiet;
+
+  /** Returns a log that keeps only errors, as with {@code -q}. */
+  static RecordingLog quiet() {
+    RecordingLog log = new RecordingLog();
+    log.quiet = true;
+    return log;
+  }
+
   List<String> lines() {
     return lines;
   }
 
   private void add(String level, @Nullable CharSequence content) {
-    lines.add("[" + level + "] " + content);
+    if (!quiet || level.equals("ERROR")) {
+      lines.add("[" + level + "] " + content);
+    }
   }
 
   @Override
   public boolean isDebugEnabled() {
-    return true;
+    return !quiet;
   }
 
   @Override
@@ -40,7 +51,7 @@ final class RecordingLog implements Log {
 
   @Override
   public boolean isInfoEnabled() {
-    return true;
+    return !quiet;
   }
 
   @Override
@@ -60,7 +71,7 @@ final class RecordingLog implements Log {
 
   @Override
   public boolean isWarnEnabled() {
-    return true;
+    return !quiet;
   }
 
   @Override

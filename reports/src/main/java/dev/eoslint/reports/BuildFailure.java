@@ -14,7 +14,6 @@ import dev.eoslint.analyzer.source.path.FileNames;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -56,22 +55,26 @@ public final class BuildFailure {
     return new BuildFailure(result, failOn, workingFolder, Commands.GRADLE);
   }
 
-  /** Returns several lines, of which the first names the {@code report}. */
+  /** Returns several lines, of which one names the {@code report}. */
   public String message(Path report) {
-    return message(report, result);
+    return message(report, result, /* quiet= */ false);
   }
 
   /**
-   * Returns the failure of one module. It ends the {@code build}, so it counts and names for all.
+   * Returns the failure of one module of a {@code build}.
+   *
+   * @param quiet whether the log hides findings, so that the message must name all that fail
    */
   @Internal
-  public String message(Path report, LintResult build) {
-    List<Finding> failing = failingIn(result);
+  public String message(Path report, LintResult build, boolean quiet) {
+    List<Finding> failing = failing();
     List<String> lines = new ArrayList<>();
     lines.add(
-        "eoslint found %s, and 'failOn' is '%s': see the lines above or the report '%s'."
-            .formatted(counts(build), failOn.word(), report));
-    lines.addAll(firstFindings(build));
+        "eoslint found %s, and 'failOn' is '%s':"
+            .formatted(counts(result.findings()), failOn.word()));
+    lines.addAll(named(failing, quiet ? failing.size() : MOST_NAMED));
+    ofOtherModules(build).ifPresent(lines::add);
+    lines.add("The report '%s' has the details.".formatted(report));
     lines.add(
         "To fix a finding, follow its 'fix:' line." + fixable(failing).map(" "::concat).orElse(""));
     failing.stream()
@@ -85,22 +88,25 @@ public final class BuildFailure {
     return lines.stream().map(Printable::oneLine).collect(Collectors.joining("\n"));
   }
 
-  private List<Finding> failingIn(LintResult part) {
-    return part.findings().stream()
+  private List<Finding> failing() {
+    return result.findings().stream()
         .filter(finding -> failOn.includes(finding.severity()))
         .sorted(Finding.WORST_FIRST)
         .toList();
   }
 
-  /** A quiet build shows nothing but these lines. The module's own findings come first. */
-  private List<String> firstFindings(LintResult build) {
+  private Optional<String> ofOtherModules(LintResult build) {
     Set<Finding> own = Set.copyOf(result.unfolded());
-    List<Finding> all =
-        failingIn(build).stream()
-            .sorted(Comparator.comparing(each -> Collections.disjoint(own, each.unfolded())))
-            .toList();
+    List<Finding> others =
+        build.findings().stream().filter(each -> !own.containsAll(each.unfolded())).toList();
+    return others.isEmpty()
+        ? Optional.empty()
+        : Optional.of("Other modules have %s.".formatted(counts(others)));
+  }
+
+  private List<String> named(List<Finding> all, int most) {
     List<String> lines = new ArrayList<>();
-    for (Finding finding : all.subList(0, Math.min(all.size(), MOST_NAMED))) {
+    for (Finding finding : all.subList(0, Math.min(all.size(), most))) {
       lines.add(
           "  %s: %s: %s (%s)"
               .formatted(
@@ -112,16 +118,19 @@ public final class BuildFailure {
         lines.add("    fix: " + finding.fix());
       }
     }
-    if (all.size() > MOST_NAMED) {
-      lines.add("  and %s more".formatted(all.size() - MOST_NAMED));
+    if (all.size() > most) {
+      lines.add("  and %s more".formatted(all.size() - most));
     }
     return lines;
   }
 
-  private static String counts(LintResult result) {
+  private static String counts(List<Finding> findings) {
+    List<Severity> severities = findings.stream().map(Finding::severity).toList();
     return Stream.of(Severity.ERROR, Severity.WARNING, Severity.INFO)
-        .filter(severity -> result.count(severity) > 0)
-        .map(severity -> Wording.counted(result.count(severity), severity.word()))
+        .filter(severities::contains)
+        .map(
+            severity ->
+                Wording.counted(Collections.frequency(severities, severity), severity.word()))
         .collect(Collectors.joining(", "));
   }
 

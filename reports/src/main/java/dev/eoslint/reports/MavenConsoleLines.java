@@ -18,8 +18,6 @@ import java.util.Optional;
 /**
  * Lines for Maven's log in the form of Maven's own compiler messages, which editors and build
  * servers turn into links and annotations.
- *
- * <p>The caller logs each line with one call, at the level that the severity asks for.
  */
 public final class MavenConsoleLines {
 
@@ -51,6 +49,17 @@ public final class MavenConsoleLines {
   public String of(Finding finding) {
     return "%s %s: %s"
         .formatted(position(finding.site()), finding.rule(), Printable.oneLine(finding.message()));
+  }
+
+  /** Returns the line of a finding for a log whose level does not tell its severity. */
+  @Internal
+  public String withSeverity(Finding finding) {
+    return "%s %s: %s: %s"
+        .formatted(
+            position(finding.site()),
+            finding.severity().word(),
+            finding.rule(),
+            Printable.oneLine(finding.message()));
   }
 
   /**
@@ -198,12 +207,18 @@ public final class MavenConsoleLines {
     return SummaryLine.ofFixes(result, Commands.MAVEN);
   }
 
+  /** Returns the absolute path of a place's file; empty for a place in a jar. */
+  @Internal
+  public Optional<String> fileOf(Site site) {
+    return JarPlaces.contains(site)
+        ? Optional.empty()
+        : Optional.of(
+            FileNames.toString(
+                FileNames.resolve(result.root(), site.file()).toAbsolutePath().normalize()));
+  }
+
   private String position(Site site) {
-    String file =
-        JarPlaces.contains(site)
-            ? site.file()
-            : FileNames.toString(
-                FileNames.resolve(result.root(), site.file()).toAbsolutePath().normalize());
+    String file = fileOf(site).orElse(site.file());
     return Printable.oneLine(file) + ":[" + site.startLine() + "," + site.startColumn() + "]";
   }
 }

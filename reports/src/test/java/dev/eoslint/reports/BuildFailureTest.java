@@ -29,10 +29,11 @@ final class BuildFailureTest {
 
     assertThat(message().lines())
         .containsExactly(
-            "eoslint found 1 error, 2 warnings, 1 info, and 'failOn' is 'warning': see the lines above or the report 'eoslint.sarif'.",
+            "eoslint found 1 error, 2 warnings, 1 info, and 'failOn' is 'warning':",
             "  B.java:1: error: Something is wrong here. It should be right. (a-rule)",
             "  A.java:1: warning: Something is wrong here. It should be right. (a-rule)",
             "  application.yml:1: warning: Something is wrong here. It should be right. (a-rule)",
+            "The report 'eoslint.sarif' has the details.",
             "To fix a finding, follow its 'fix:' line.",
             "To see what it rests on: mvn eoslint:why -Deoslint.at=B.java:1",
             "To accept one, give the reason in a comment, as above line 1 of B.java:",
@@ -49,6 +50,19 @@ final class BuildFailureTest {
     }
 
     assertThat(message()).contains("E.java:1: warning", "and 2 more").doesNotContain("F.java");
+  }
+
+  @Test
+  void namesEveryFailingFindingInAQuietBuild() {
+    for (char name = 'A'; name <= 'G'; name++) {
+      add(name + ".java", "class " + name + " {}", Severity.WARNING);
+    }
+
+    String message =
+        BuildFailure.inMaven(result.build(), FailingLevel.WARNING, root)
+            .message(Path.of("eoslint.sarif"), result.build(), /* quiet= */ true);
+
+    assertThat(message.lines()).filteredOn(line -> line.contains(":1: warning")).hasSize(7);
   }
 
   @Test
