@@ -63,11 +63,19 @@ final class IdeMarkers {
     }
     context.setValue(doneKey, false);
     LintResult result = run.result();
-    if (context.getValue(markedKey) instanceof File[] marked) {
-      Stream.of(marked).forEach(context::removeMessages);
-    }
+    possiblyMarked().forEach(context::removeMessages);
     context.setValue(markedKey, mark(result).toArray(File[]::new));
     context.setValue(doneKey, true);
+  }
+
+  /** Markers outlast a restart of Eclipse, but the list of their files does not. */
+  private Stream<File> possiblyMarked() {
+    if (context.getValue(markedKey) instanceof File[] marked) {
+      return Stream.of(marked);
+    }
+    Scanner all = context.newScanner(module.toFile(), /* ignoreDelta= */ true);
+    all.addDefaultExcludes();
+    return files(all).map(name -> FileNames.resolve(module, name).toFile());
   }
 
   private Set<File> mark(LintResult result) throws MojoExecutionException {

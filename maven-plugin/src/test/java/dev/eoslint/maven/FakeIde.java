@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.codehaus.plexus.util.Scanner;
 import org.jspecify.annotations.Nullable;
+import org.sonatype.plexus.build.incremental.DefaultBuildContext;
 import org.sonatype.plexus.build.incremental.EmptyScanner;
 import org.sonatype.plexus.build.incremental.ThreadBuildContext;
 
@@ -31,6 +32,12 @@ final class FakeIde extends ThreadBuildContext {
     deleted = deletedFiles;
   }
 
+  /** Keeps the markers, and forgets the values. */
+  void restart() {
+    incremental = false;
+    values.clear();
+  }
+
   @Override
   public boolean isIncremental() {
     return incremental;
@@ -39,6 +46,11 @@ final class FakeIde extends ThreadBuildContext {
   @Override
   public Scanner newScanner(File folder) {
     return scanner(folder, changed);
+  }
+
+  @Override
+  public Scanner newScanner(File folder, boolean ignoreDelta) {
+    return ignoreDelta ? new DefaultBuildContext().newScanner(folder) : newScanner(folder);
   }
 
   @Override

@@ -104,6 +104,16 @@ final class IdeMarkersTest {
   }
 
   @Test
+  void removesTheMarkersFromBeforeARestart() throws Exception {
+    build("pricing");
+    ide.restart();
+    write("pricing/" + FILE, "final class Writer {}");
+    build("pricing");
+
+    assertThat(ide.markers()).isEmpty();
+  }
+
+  @Test
   void doesNotRunForFilesThatItDoesNotRead() throws Exception {
     build("pricing");
     ide.save(List.of("README.md", "target/classes/application.yml"), List.of("target/A.class"));
