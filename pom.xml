@@ -4,7 +4,7 @@
 
   <groupId>dev.eoslint</groupId>
   <artifactId>eoslint-parent</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
 
   <name>eoslint</name>
@@ -41,6 +41,8 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
+    <!-- The version of all modules. A team deploys under its own with -Drevision. -->
+    <revision>0.1.0-SNAPSHOT</revision>
     <!-- Test JVMs end before the optimizing compiler pays off. -->
     <tests.jvm-options>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</tests.jvm-options>
     <version.asm>9.11.1</version.asm>
@@ -542,6 +544,26 @@
           </execution>
         </executions>
       </plugin>
+      <!-- Maven 3 would install and deploy POMs whose version is still a placeholder. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <version>1.7.3</version>
+        <executions>
+          <execution>
+            <id>literal-version</id>
+            <goals>
+              <goal>flatten</goal>
+            </goals>
+            <phase>prepare-package</phase>
+            <configuration>
+              <flattenMode>resolveCiFriendliesOnly</flattenMode>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+              <updatePomFile>true</updatePomFile>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 
@@ -694,6 +716,23 @@
         <module>verification/spring-proofs</module>
         <module>verification/store-proofs</module>
       </modules>
+    </profile>
+    <!-- Only -Drevision activates this, not the property above. See docs/installation.md. -->
+    <profile>
+      <id>fixed-version</id>
+      <activation>
+        <property>
+          <name>revision</name>
+        </property>
+      </activation>
+      <properties>
+        <!-- A repository takes a fixed version only once, so a build that fails must upload nothing. -->
+        <deployAtEnd>true</deployAtEnd>
+      </properties>
+      <build>
+        <!-- Leaves the jar of ./eoslint alone, and takes no leftovers from the build of another version. -->
+        <directory>${project.basedir}/target/version-${revision}</directory>
+      </build>
     </profile>
     <!-- Adds sources and Javadoc. See docs/internals/releasing.md. -->
     <profile>

@@ -38,6 +38,17 @@ enter_sample() {
   commit 'Add the application'
 }
 
+# enter_tutorial VERSION REPOSITORY: changes to the tutorial's service, with the README's plugin from this folder.
+enter_tutorial() {
+  cd "$(mktemp -d "$scratch/billing XXXXXX")"
+  cp -R "$home/test-fixtures/tutorial/." .
+  sed -n "/^<plugin>/,/^<\/plugin>/{s|<version>[^<]*|<version>$1|;p}" "$home/README.md" >"$scratch/plugin.xml"
+  local team="<id>team</id><url>file://$2</url>"
+  sed -i -e "/<plugins>/r $scratch/plugin.xml" \
+    -e "s|</project>|<repositories><repository>$team</repository></repositories>&|" \
+    -e "s|</project>|<pluginRepositories><pluginRepository>$team</pluginRepository></pluginRepositories>&|" pom.xml
+}
+
 add_uncompiled_kotlin() {
   mkdir -p order-relay/src/main/kotlin
   printf '%s\n' 'import org.apache.kafka.clients.producer.Producer' 'class Audit(val out: Producer<*, *>)' \

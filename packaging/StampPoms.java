@@ -32,6 +32,7 @@ record StampPoms(String version, String url, String name, String email, String e
     Document parent = read(Path.of("pom.xml"));
     Node licenses = select(parent, "/project/licenses").get(0);
     licenses.getParentNode().removeChild(licenses);
+    select(parent, "/project/properties/revision").get(0).setTextContent(version);
     select(parent, "//project.build.outputTimestamp").get(0).setTextContent(epochSeconds);
     write(stamp(parent, licenses), Path.of("pom.xml"));
     for (Node module : select(parent, "//modules/module")) {
@@ -40,8 +41,7 @@ record StampPoms(String version, String url, String name, String email, String e
     }
   }
 
-  private Document stamp(Document pom, Node licenses) throws Exception {
-    select(pom, "/project/version | /project/parent/version").get(0).setTextContent(version);
+  private Document stamp(Document pom, Node licenses) {
     Node project = pom.getDocumentElement();
     append(project, "url").setTextContent(url);
     project.appendChild(pom.importNode(licenses, true));

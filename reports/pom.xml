@@ -5,7 +5,7 @@
   <parent>
     <groupId>dev.eoslint</groupId>
     <artifactId>eoslint-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
 
   <artifactId>eoslint-reports</artifactId>
