@@ -77,14 +77,13 @@ async function inServer(work: (server: MessageConnection) => Promise<void>) {
       ended.then(() => assert.fail("jdtls has died or timed out before the markers were as expected.")),
     ]);
     await server.sendNotification("exit");
-    child.stdin.end();
     await ended;
   } finally {
     child.kill();
   }
 }
 
-/** Builds incrementally, as Eclipse does after a save. jdtls notices a changed file only after a delay. */
+/** Builds incrementally, as Eclipse does after a save. jdtls notices edits and publishes markers with a delay. */
 async function buildUntil(server: MessageConnection, isDone: (hasErrors: boolean) => boolean) {
   while (!isDone((await server.sendRequest<number>("java/buildWorkspace", false)) !== BUILD_SUCCEEDED)) {
     await setTimeout(1000);
@@ -106,7 +105,7 @@ function storedRules(): string[] {
 }
 
 async function main() {
-  await inServer((server) => buildUntil(server, () => true));
+  await inServer((server) => buildUntil(server, () => published.has("OrderListener.java")));
   assert.deepEqual(published.get("pom.xml") ?? [], []);
   assert.deepEqual(published.get("OrderListener.java"), [`22 ${UNCOMMITTED}`, `31 ${EFFECT}`, `36 ${EFFECT}`]);
   assert.deepEqual(storedRules(), [AUTO_COMMIT, EFFECT, EFFECT, FIXED_ID, UNCOMMITTED]);
