@@ -63,7 +63,7 @@ final class CheckInputsTest {
                 strict,
                 RuleSelection.NONE,
                 Comparison.BASELINE)
-            .withMinimumSeverity(severity);
+            .forGate(severity, Optional.empty());
     ResultCache results = ResultCache.in(cache, List.of(cache.resolve("plugin.jar")));
     CheckJob job =
         new CheckInputs(reactor, root, options, "3.9.9")
