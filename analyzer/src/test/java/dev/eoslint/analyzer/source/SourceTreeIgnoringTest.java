@@ -42,6 +42,17 @@ final class SourceTreeIgnoringTest {
   }
 
   @Test
+  void readsTheBaseConfigurationThatTheBuildPackages() throws IOException {
+    write(root, ".gitignore", "application*.yml\n");
+    write(root, "application.yml", "");
+    write(root, "shop/src/main/resources/application.yml", "");
+    write(root, "shop/src/main/resources/application-mine.yml", "");
+
+    assertThat(paths(read(root).files()))
+        .containsExactly("shop/src/main/resources/application.yml");
+  }
+
+  @Test
   void readsTheRulesOfEachFolder() throws IOException {
     write(root, ".gitignore", "*.yml\n");
     write(root, "a/.gitignore", "!/special.yml\n/A.java\n");

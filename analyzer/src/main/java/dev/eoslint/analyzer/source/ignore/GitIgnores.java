@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.source.ignore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The {@link GitIgnore} files that speak of one folder, from the root down. */
 public final class GitIgnores {
@@ -25,6 +26,20 @@ public final class GitIgnores {
 
   /** Returns whether a path is ignored, provided that no folder above it is. */
   public boolean ignores(TreePath path, boolean folder) {
+    return matches(path, folder) && (folder || !isBaseConfiguration(path));
+  }
+
+  /**
+   * Teams ignore this file for its passwords, and still commit it or let CI write it. Either way it
+   * is in the jar and holds in every environment, unlike the file of a developer's own profile.
+   */
+  private static boolean isBaseConfiguration(TreePath path) {
+    return Stream.of("application", "config/application", "bootstrap")
+        .flatMap(name -> Stream.of(".properties", ".yml", ".yaml").map(name::concat))
+        .anyMatch(file -> ("/" + path).endsWith("/src/main/resources/" + file));
+  }
+
+  private boolean matches(TreePath path, boolean folder) {
     for (int index = files.size() - 1; index >= 0; index--) {
       Optional<Boolean> verdict = files.get(index).ignores(path, folder);
       if (verdict.isPresent()) {
