@@ -240,6 +240,11 @@ record Diagnosis(History history, Step step, int record) {
     int size = history.events().size();
     int first = history.first(0, size, is(Kind.DONE, record, step));
     int last = history.last(0, size, is(Kind.DONE, record, step));
+    // A running total is sent anew with each further record, which is no retry of the first send.
+    if ((history.at(last).records() & ~history.at(first).records()) != 0
+        && history.first(first, last, is(Kind.DELIVERED, record).or(is(Kind.REBALANCED))) < 0) {
+      return blame(Cause.REDELIVERED, first, -1);
+    }
     boolean repeatedCommit =
         history.first(first, last, is(Kind.FAILED).and(with(Detail.AFTER_EFFECT))) >= 0
             && history.first(first, last, is(Kind.DELIVERED, record)) < 0;
