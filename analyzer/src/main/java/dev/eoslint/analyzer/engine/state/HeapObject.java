@@ -171,6 +171,16 @@ public sealed interface HeapObject
 
     private Instance joinedWith(Instance other) {
       Map<String, AbstractValue> joined = joinValues(fields, other.fields);
+      if (creation.isPresent()) {
+        // A field of a new object that one path clears and the other never sets is still not set.
+        joined
+            .entrySet()
+            .removeIf(
+                field ->
+                    field.getValue() instanceof AbstractValue.Null
+                        && fields.containsKey(field.getKey())
+                            != other.fields.containsKey(field.getKey()));
+      }
       joined.replaceAll(
           (name, value) ->
               fields.containsKey(name) && other.fields.containsKey(name)

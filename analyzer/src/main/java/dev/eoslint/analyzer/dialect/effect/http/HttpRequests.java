@@ -43,7 +43,14 @@ public final class HttpRequests {
     } else if (verb.get().equals("DELETE")) {
       return WriteDescription.set();
     } else if (verb.get().equals("PUT")) {
-      return put(draft, request);
+      // A path that ends in a command, such as "/cards/transfer", names no resource to overwrite.
+      return draft
+              .url()
+              .flatMap(url -> lastSegment(url.asValue()))
+              .filter(name -> OperationName.of(name).adds())
+              .isPresent()
+          ? WriteDescription.unknown(Basis.UNKNOWN_EFFECT).carrying(draft.keys(request))
+          : put(draft, request);
     } else if (draft.asksForToken()) {
       return WriteDescription.read();
     } else if (draft.mayHideKey(request)) {
