@@ -50,7 +50,7 @@ record RetryAdvice(List<RetryContext> contexts) {
                     .withWhy(
                         "A failure does not put the entry back, so the record is committed without its output.")
                     .withFix(
-                        "Only read the entry here. Let it expire, or remove it once the record is committed, as in a listener on the output topic.")
+                        "Only read the entry here, and remove it once the record is committed, as in a listener on the output topic. An entry of a cache can expire instead.")
                     .withRelated(lookup, "looks the entry up")
                     .withRelated(removal, "removes the entry")
                     .withPath(harm.path()))

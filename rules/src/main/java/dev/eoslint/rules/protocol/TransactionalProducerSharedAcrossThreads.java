@@ -41,8 +41,7 @@ public final class TransactionalProducerSharedAcrossThreads implements Rule {
     Problem problem =
         new HazardText(
                 begins(transaction.threads()) + " begin transactions on the same producer.",
-                "A producer has one transaction at a time, so one thread can commit or abort"
-                    + " part of what another has sent.",
+                "A producer has one transaction at a time. The second beginTransaction() fails, and an abort after that ends the transaction of the other thread.",
                 "Hold a lock from beginTransaction() to the commit or abort, or give each"
                     + " thread its own producer and transactional.id.")
             .at(transaction.begin(), transaction.explanation())
