@@ -31,7 +31,10 @@ public final class SpringWording {
                   .withMessage("Listener swallows a failure" + COMMITS))
           .with(
               Mistake.HANDLED_FAILURE_IN_TRANSACTION,
-              Explanation.ofFix("Replace the error handler with " + AFTER_ROLLBACK)
+              Explanation.ofFix(
+                      "Replace the error handler with "
+                          + AFTER_ROLLBACK
+                          + " If it has a recoverer of your own, keep that. Send any failure event from the recoverer, since the sends of the listener are then rolled back.")
                   .withMessage("Error handler ends the failure of a record" + COMMITS))
           .with(
               Mistake.RETRY_TOPIC_IN_TRANSACTION,
