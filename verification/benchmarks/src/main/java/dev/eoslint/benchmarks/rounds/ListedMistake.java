@@ -5,9 +5,12 @@ import dev.eoslint.benchmarks.report.Place;
 import dev.eoslint.benchmarks.report.ReportedFinding;
 import dev.eoslint.benchmarks.report.TreeReport;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -26,9 +29,10 @@ record ListedMistake(MainCheck check, List<Place> places) {
   }
 
   static ListedMistake of(Row row) {
-    List<String> words = Stream.of(MainCheck.values()).map(MainCheck::word).toList();
+    Map<String, MainCheck> checks =
+        Stream.of(MainCheck.values()).collect(Collectors.toMap(MainCheck::word, check -> check));
     return new ListedMistake(
-        MainCheck.values()[words.indexOf(row.oneOf("check", words))],
+        Objects.requireNonNull(checks.get(row.oneOf("check", checks.keySet()))),
         Stream.of(row.text("places").split(",", -1)).map(text -> place(text, row)).toList());
   }
 
