@@ -76,10 +76,13 @@ git 'commit', '-qam', 'Run three replicas'
 
 // The fix makes it green and leaves an entry to prune.
 replace 'src/main/java/com/shelfwise/orders/Orders.java', '"orders-tx"', '"orders-tx-" + System.getenv("HOSTNAME")'
-def unpruned = check(['--fail-on-stale-baseline', '--min-severity=warning'], ['-Deoslint.failOnStaleBaseline', '-Deoslint.minimumSeverity=warning'])
-assert unpruned.exitCode == 1 && unpruned.rules == []
-assert unpruned.log =~ /\[ERROR] Run 'mvn .*baseline -Deoslint.baseline.prune'/
 def fixed = check([], ['eoslint:baseline', '-Deoslint.baseline.prune'])
 assert fixed.exitCode == 0 && fixed.rules == []
 assert fixed.log =~ /\[WARNING] .+baseline\.jsonl:\[2,1] Stale baseline entry/
 assert fixed.log.contains('1 entry (0 added, 1 removed)')
+
+// That entry was for an info. The stale entry of a warning fails even a check that looks for no infos.
+new File(basedir, 'src/main/java/com/shelfwise/orders/Orders.java').text = 'package com.shelfwise.orders; class Orders {}'
+def unpruned = check(['--fail-on-stale-baseline', '--min-severity=warning'], ['-Deoslint.failOnStaleBaseline', '-Deoslint.minimumSeverity=warning'])
+assert unpruned.exitCode == 1 && unpruned.rules == []
+assert unpruned.log =~ /\[ERROR] Run 'mvn .*baseline -Deoslint.baseline.prune'/
