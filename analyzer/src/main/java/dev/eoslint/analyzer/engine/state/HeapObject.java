@@ -171,16 +171,7 @@ public sealed interface HeapObject
 
     private Instance joinedWith(Instance other) {
       Map<String, AbstractValue> joined = joinValues(fields, other.fields);
-      if (creation.isPresent()) {
-        // A field of a new object that one path clears and the other never sets is still not set.
-        joined
-            .entrySet()
-            .removeIf(
-                field ->
-                    field.getValue() instanceof AbstractValue.Null
-                        && fields.containsKey(field.getKey())
-                            != other.fields.containsKey(field.getKey()));
-      }
+      joined.keySet().removeIf(name -> staysUnset(name, other) || other.staysUnset(name, this));
       joined.replaceAll(
           (name, value) ->
               fields.containsKey(name) && other.fields.containsKey(name)
@@ -189,13 +180,25 @@ public sealed interface HeapObject
       return new Instance(type, joined, creation);
     }
 
+    /** A field of a new object that one path clears and the other never sets is still not set. */
+    private boolean staysUnset(String name, Instance other) {
+      return creation.isPresent()
+          && fields.get(name) instanceof AbstractValue.Null
+          && !other.fields.containsKey(name)
+          && isAssignable(name);
+    }
+
+    /** False also for the marks, such as {@link #EXPOSED}, that are kept among the fields. */
+    private boolean isAssignable(String name) {
+      return type.field(name)
+          .map(FieldSymbol::declaration)
+          .filter(field -> !field.isFinal() && !field.isStatic())
+          .isPresent();
+    }
+
     /** A field that only one path has set has its earlier, unknown value on the other. */
     private AbstractValue perhapsUnset(String name, AbstractValue value) {
-      if (value instanceof AbstractValue.Opaque
-          || type.field(name)
-              .map(FieldSymbol::declaration)
-              .filter(field -> !field.isFinal() && !field.isStatic())
-              .isEmpty()) {
+      if (value instanceof AbstractValue.Opaque || !isAssignable(name)) {
         return value;
       } else if (value.references().isEmpty()) {
         return value instanceof AbstractValue.Scalar && Scalars.constants(value).isEmpty()
