@@ -25,7 +25,8 @@ def first = log('first.log')
 assert first =~ readerLine
 assert first =~ writerLine
 assert first.contains('on project occupancy: eoslint found 1 warning, 2 infos, and')
-assert first.contains('Other modules have 1 warning.')
+assert first =~ /eoslint found .*Other modules have 1 warning\./
+assert !(parallel =~ /eoslint found .*Other modules/)
 assert rules('first.sarif') == rules('parallel.sarif')
 
 // The finding depends on the module that is not built.

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.apache.maven.execution.MavenExecutionRequest;
 import org.apache.maven.execution.MavenSession;
 import org.apache.maven.plugin.MojoExecution;
 import org.apache.maven.plugin.MojoExecutionException;
@@ -126,6 +127,10 @@ final class Build {
 
   BuildEnd end() {
     return new BuildEnd(shared(), session.getRequest());
+  }
+
+  boolean failsFast() {
+    return MavenExecutionRequest.REACTOR_FAIL_FAST.equals(session.getReactorFailureBehavior());
   }
 
   /** Returns how to call a goal by name: Maven needs the prefix declared in every module. */

@@ -3,6 +3,7 @@ package dev.eoslint.maven;
 import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.maven.SharedAnalyses.Shared;
+import dev.eoslint.reports.BuildFailure;
 import dev.eoslint.reports.ReportNotWritable;
 import dev.eoslint.reports.ReportOptions;
 import dev.eoslint.reports.cache.ResultCache;
@@ -204,7 +205,8 @@ public final class CheckMojo extends GateMojo {
                   failOnIncomplete,
                   targets.sarif(),
                   build.goalPrefix(),
-                  /* quiet= */ !getLog().isInfoEnabled()));
+                  new BuildFailure.Mode(
+                      /* quiet= */ !getLog().isInfoEnabled(), build.failsFast())));
       passed = true;
     } finally {
       if (!passed) {

@@ -64,7 +64,7 @@ sealed interface GoalOutput {
       boolean failOnIncomplete,
       Path report,
       String goalPrefix,
-      boolean quiet)
+      BuildFailure.Mode mode)
       implements GoalOutput {
 
     static final String MESSAGE = "message";
@@ -77,7 +77,7 @@ sealed interface GoalOutput {
             .pronounce(
                 () ->
                     BuildFailure.inMaven(result, options.failOn(), options.workingFolder())
-                        .message(report, analysis.reported(), quiet));
+                        .message(report, analysis.reported(), mode));
       } catch (MojoFailureException failure) {
         to.add(MESSAGE, ModuleLog.withPrefix(String.valueOf(failure.getMessage()), goalPrefix));
       }

@@ -11,6 +11,7 @@ import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.maven.BuildModule.Role;
+import dev.eoslint.reports.BuildFailure;
 import dev.eoslint.reports.ReportOptions;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -111,7 +112,7 @@ final class BuildAnalysisTest {
                         new SharedAnalyses.Shared(check, true),
                         verdictOf("orders", FailingLevel.WARNING)))
         .withMessageMatching(
-            "(?s)eoslint found 1 error,.*orders/A.java.*Other modules have 1 error.*")
+            "eoslint found 1 error,.*Other modules have 1 error(?s).*orders/A.java.*")
         .withMessageNotContaining("B.java");
   }
 
@@ -139,6 +140,6 @@ final class BuildAnalysisTest {
         false,
         root.resolve("eoslint.sarif"),
         ModuleLog.PREFIX,
-        /* quiet= */ false);
+        BuildFailure.Mode.USUAL);
   }
 }

@@ -32,6 +32,19 @@ public final class BuildFailure {
   private static final String ABOUT_SUPPRESSIONS = "suppressions";
   private static final Pattern PLAIN_WORD = Pattern.compile("[\\w./:-]+");
 
+  /**
+   * How the build runs.
+   *
+   * @param quiet whether the log hides findings, so that the message must name all that fail
+   * @param failFast whether the first failure ends the build. Its first line is then all that a CI
+   *     server may show, and so also counts the findings of the other modules
+   */
+  @Internal
+  public record Mode(boolean quiet, boolean failFast) {
+    /** A build without options. */
+    public static final Mode USUAL = new Mode(false, true);
+  }
+
   private final LintResult result;
   private final FailingLevel failOn;
   private final Path workingFolder;
@@ -57,23 +70,26 @@ public final class BuildFailure {
 
   /** Returns several lines, of which one names the {@code report}. */
   public String message(Path report) {
-    return message(report, result, /* quiet= */ false);
+    return message(report, result, Mode.USUAL);
   }
 
-  /**
-   * Returns the failure of one module of a {@code build}.
-   *
-   * @param quiet whether the log hides findings, so that the message must name all that fail
-   */
+  /** Returns the failure of one module of a {@code build}. */
   @Internal
-  public String message(Path report, LintResult build, boolean quiet) {
+  public String message(Path report, LintResult build, Mode mode) {
     List<Finding> failing = failing();
+    Optional<String> others = ofOtherModules(build);
     List<String> lines = new ArrayList<>();
     lines.add(
-        "eoslint found %s, and 'failOn' is '%s':"
-            .formatted(counts(result.findings()), failOn.word()));
-    lines.addAll(named(failing, quiet ? failing.size() : MOST_NAMED));
-    ofOtherModules(build).ifPresent(lines::add);
+        "eoslint found %s, and 'failOn' is '%s'%s:"
+            .formatted(
+                counts(result.findings()),
+                failOn.word(),
+                others
+                    .filter(any -> mode.failFast())
+                    .map(". %s In this module"::formatted)
+                    .orElse("")));
+    lines.addAll(named(failing, mode.quiet() ? failing.size() : MOST_NAMED));
+    others.filter(any -> !mode.failFast()).ifPresent(lines::add);
     lines.add("The report '%s' has the details.".formatted(report));
     lines.add(
         "To fix a finding, follow its 'fix:' line." + fixable(failing).map(" "::concat).orElse(""));

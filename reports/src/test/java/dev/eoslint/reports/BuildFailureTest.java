@@ -60,7 +60,10 @@ final class BuildFailureTest {
 
     String message =
         BuildFailure.inMaven(result.build(), FailingLevel.WARNING, root)
-            .message(Path.of("eoslint.sarif"), result.build(), /* quiet= */ true);
+            .message(
+                Path.of("eoslint.sarif"),
+                result.build(),
+                new BuildFailure.Mode(/* quiet= */ true, /* failFast= */ true));
 
     assertThat(message.lines()).filteredOn(line -> line.contains(":1: warning")).hasSize(7);
   }
