@@ -146,6 +146,8 @@
             <configuration>
               <createDependencyReducedPom>false</createDependencyReducedPom>
               <finalName>eoslint</finalName>
+              <!-- A release counts against Maven Central's allowance. A class that a filter includes is always kept. -->
+              <minimizeJar>true</minimizeJar>
               <shadedArtifactAttached>true</shadedArtifactAttached>
               <shadedClassifierName>all</shadedClassifierName>
               <filters>
@@ -156,44 +158,45 @@
                     <exclude>META-INF/*LICENSE*</exclude>
                     <exclude>META-INF/*NOTICE*</exclude>
                     <exclude>META-INF/DEPENDENCIES</exclude>
+                    <exclude>META-INF/proguard/**</exclude>
                     <exclude>META-INF/versions/**</exclude>
                     <exclude>licenses/**</exclude>
                     <exclude>module-info.class</exclude>
                   </excludes>
                 </filter>
-                <!-- Their signatures do not hold for another jar. -->
+                <!-- The command does not use all of the Java API. -->
                 <filter>
-                  <artifact>org.eclipse.lsp4j:*</artifact>
+                  <artifact>dev.eoslint:*</artifact>
                   <includes>
-                    <include>org/**</include>
+                    <include>**</include>
                   </includes>
                 </filter>
                 <!-- Signatures do not hold for a merged jar, and the rest describes Eclipse plug-ins. -->
                 <filter>
+                  <artifact>org.eclipse.*:*</artifact>
+                  <excludes>
+                    <exclude>**/*._trace</exclude>
+                    <exclude>**/*.html</exclude>
+                    <exclude>**/*.melk</exclude>
+                    <exclude>META-INF/ECLIPSE_.*</exclude>
+                    <exclude>META-INF/eclipse.inf</exclude>
+                  </excludes>
+                </filter>
+                <!-- EMF and ELK load classes by name. Their icons and models serve only Eclipse. -->
+                <filter>
                   <artifact>org.eclipse.e*:*</artifact>
                   <includes>
-                    <include>**/*.class</include>
                     <include>META-INF/maven/**</include>
                     <include>META-INF/services/**</include>
+                    <include>org/**</include>
                     <include>plugin.properties</include>
                   </includes>
                 </filter>
+                <!-- Gson loads some of its adapters by name. -->
                 <filter>
-                  <artifact>org.eclipse.xtext:*</artifact>
+                  <artifact>com.google.code.gson:gson</artifact>
                   <includes>
-                    <include>**/*.class</include>
-                    <include>META-INF/maven/**</include>
-                  </includes>
-                </filter>
-                <!-- ELK uses only Guava's collections, which need the other three packages. -->
-                <filter>
-                  <artifact>com.google.guava:guava</artifact>
-                  <includes>
-                    <include>META-INF/maven/**</include>
-                    <include>com/google/common/base/**</include>
-                    <include>com/google/common/collect/**</include>
-                    <include>com/google/common/math/**</include>
-                    <include>com/google/common/primitives/**</include>
+                    <include>**</include>
                   </includes>
                 </filter>
                 <!-- Only its escape sequences are used. -->
