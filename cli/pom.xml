@@ -179,7 +179,6 @@
                     <exclude>**/*.html</exclude>
                     <exclude>**/*.melk</exclude>
                     <exclude>META-INF/ECLIPSE_.*</exclude>
-                    <exclude>META-INF/eclipse.inf</exclude>
                   </excludes>
                 </filter>
                 <!-- EMF and ELK load classes by name. Their icons and models serve only Eclipse. -->
