@@ -146,7 +146,7 @@
             <configuration>
               <createDependencyReducedPom>false</createDependencyReducedPom>
               <finalName>eoslint</finalName>
-              <!-- A release counts against Maven Central's allowance. A class that a filter includes is always kept. -->
+              <!-- Keeps a release within Maven Central's monthly allowance. A class that a filter includes is always kept. -->
               <minimizeJar>true</minimizeJar>
               <shadedArtifactAttached>true</shadedArtifactAttached>
               <shadedClassifierName>all</shadedClassifierName>
@@ -164,7 +164,7 @@
                     <exclude>module-info.class</exclude>
                   </excludes>
                 </filter>
-                <!-- The command does not use all of the Java API. -->
+                <!-- Keeps the parts of the Java API that the command does not call. -->
                 <filter>
                   <artifact>dev.eoslint:*</artifact>
                   <includes>
