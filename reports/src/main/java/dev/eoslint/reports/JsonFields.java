@@ -79,6 +79,10 @@ final class JsonFields {
           json.writeStringField("outcome", item.outcome().word());
           location(json, item.site());
           json.writeStringField("reason", item.reason());
+          if (item.grounds().isPresent()) {
+            json.writeStringField("grounds", item.grounds().get().word());
+            json.writeStringField("assumes", item.grounds().get().assumption());
+          }
           if (!item.step().isEmpty()) {
             json.writeStringField("step", item.step());
           }

@@ -89,7 +89,15 @@ record WhyText(Why why, String file, boolean oneLine) {
                   item.check().word(),
                   MainCheckCounts.words(item.outcome()),
                   item.reason()));
-      labeled("fix", item.step()).forEach(line -> lines.add("  " + line));
+      Stream.concat(
+              item.grounds().stream()
+                  .flatMap(
+                      grounds ->
+                          labeled(
+                              "grounds", grounds.word() + ". Assumption: " + grounds.assumption())
+                              .stream()),
+              labeled("fix", item.step()).stream())
+          .forEach(line -> lines.add("  " + line));
     }
     return lines;
   }

@@ -1,6 +1,7 @@
 package dev.eoslint.reports;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.eoslint.analyzer.lint.KnownFindings;
 import dev.eoslint.analyzer.lint.LintResult;
@@ -9,6 +10,7 @@ import dev.eoslint.analyzer.lint.account.CheckedItem.Outcome;
 import dev.eoslint.analyzer.lint.account.MainCheck;
 import dev.eoslint.analyzer.lint.account.MainCheckAccount;
 import dev.eoslint.analyzer.model.CoverageGap;
+import dev.eoslint.analyzer.model.PassGrounds;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
 import java.io.ByteArrayOutputStream;
@@ -44,7 +46,8 @@ final class MainCheckReportsTest {
               "A host name is appended.",
               "",
               false,
-              List.of()),
+              List.of(),
+              Optional.of(PassGrounds.OfId.UNIQUE_PART)),
           unchecked(MainCheck.AUTO_COMMIT, 3),
           unchecked(MainCheck.ISOLATION_LEVEL, 3));
 
@@ -106,8 +109,11 @@ final class MainCheckReportsTest {
             "\"outcome\": \"not-applicable\"",
             "\"path\": \"A.java\"",
             "\"setAside\": true",
+            "\"grounds\": \"unique-part\"",
+            "\"assumes\": \"Instances have different host names",
             "\"step\": \"Name the file.\"")
         .containsOnlyOnce("setAside")
+        .containsOnlyOnce("grounds")
         .doesNotContain("\"step\": \"\"");
   }
 
@@ -115,8 +121,28 @@ final class MainCheckReportsTest {
   @ValueSource(booleans = {false, true})
   void whyGivesTheRowsOfItsLine(boolean json) throws IOException {
     assertThat(text(new WhyReport("A.java", OptionalInt.of(2), json, "1"), result(ITEMS)))
-        .contains("transactional-id", "passed", "A host name is appended.")
+        .contains(
+            "transactional-id",
+            "passed",
+            "A host name is appended.",
+            "unique-part",
+            PassGrounds.OfId.UNIQUE_PART.assumption())
         .doesNotContain("The bean is off.");
+  }
+
+  @Test
+  void itemCannotPassWithoutGrounds() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(
+            () ->
+                new CheckedItem(
+                    MainCheck.EFFECTS,
+                    line(1),
+                    Outcome.PASSED,
+                    "Nothing objects.",
+                    "",
+                    false,
+                    List.of()));
   }
 
   @Test

@@ -1,9 +1,11 @@
 package dev.eoslint.analyzer.lint.account;
 
+import dev.eoslint.analyzer.model.PassGrounds;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
@@ -14,6 +16,7 @@ import java.util.function.UnaryOperator;
  * @param setAside whether the code is switched off, taken for development or excused, which a user
  *     should see
  * @param findings those that make it fail, before any is suppressed, folded or accepted
+ * @param grounds what an item has passed on; only such an item has them
  */
 public record CheckedItem(
     MainCheck check,
@@ -22,7 +25,8 @@ public record CheckedItem(
     String reason,
     String step,
     boolean setAside,
-    List<Finding> findings) {
+    List<Finding> findings,
+    Optional<PassGrounds> grounds) {
 
   /** How an item ends. Where environments differ, the first of these holds. */
   public enum Outcome {
@@ -39,9 +43,29 @@ public record CheckedItem(
     }
   }
 
-  /** Copies the findings. */
+  /**
+   * Copies the findings.
+   *
+   * @throws IllegalArgumentException if it has passed without grounds, or has grounds and has not
+   */
   public CheckedItem {
+    if (grounds.isPresent() != (outcome == Outcome.PASSED)) {
+      throw new IllegalArgumentException(
+          "An item has grounds if and only if it has passed: " + reason);
+    }
     findings = List.copyOf(findings);
+  }
+
+  /** Creates an item that has not passed. */
+  public CheckedItem(
+      MainCheck check,
+      Site site,
+      Outcome outcome,
+      String reason,
+      String step,
+      boolean setAside,
+      List<Finding> findings) {
+    this(check, site, outcome, reason, step, setAside, findings, Optional.empty());
   }
 
   /** Returns this item as accepted, with a sentence on why after its own reason. */
@@ -51,11 +75,18 @@ public record CheckedItem(
   }
 
   CheckedItem withFindings(List<Finding> others) {
-    return new CheckedItem(check, site, outcome, reason, step, setAside, others);
+    return new CheckedItem(check, site, outcome, reason, step, setAside, others, grounds);
   }
 
   CheckedItem mapTexts(UnaryOperator<String> change) {
     return new CheckedItem(
-        check, site, outcome, change.apply(reason), change.apply(step), setAside, findings);
+        check,
+        site,
+        outcome,
+        change.apply(reason),
+        change.apply(step),
+        setAside,
+        findings,
+        grounds);
   }
 }

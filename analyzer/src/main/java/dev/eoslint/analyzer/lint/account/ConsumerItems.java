@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.model.ConsumerLoop;
 import dev.eoslint.analyzer.model.Environments;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.MainSetting;
+import dev.eoslint.analyzer.model.PassGrounds;
 import dev.eoslint.analyzer.model.Pipeline;
 import dev.eoslint.analyzer.model.SettingResolver;
 import dev.eoslint.analyzer.model.Site;
@@ -154,7 +155,10 @@ record ConsumerItems(KafkaApplication application, MainFindings findings) {
                   site,
                   "Only a file that may be for development sets %s to %s.".formatted(key, safe),
                   Items.NAME_FILE)
-              : items.passed(site, "%s is %s%s.".formatted(key, safe, conditionOf(candidate))));
+              : items.passed(
+                  site,
+                  groundsOf(candidate),
+                  "%s is %s%s.".formatted(key, safe, conditionOf(candidate))));
     }
     Finding finding =
         findings
@@ -198,6 +202,12 @@ record ConsumerItems(KafkaApplication application, MainFindings findings) {
             info.message(),
             "Give the consumer isolation.level=read_committed, which changes nothing on topics without transactions.")
         : items.setAside(info.site(), MainFindings.explanationOf(info));
+  }
+
+  private static PassGrounds groundsOf(Candidate safe) {
+    return safe.certainty() == Certainty.PROVEN && safe.setting().isPresent()
+        ? PassGrounds.OfSetting.SAFE_CONSTANT
+        : PassGrounds.OfSetting.SAFE_DEFAULT;
   }
 
   private static String conditionOf(Candidate candidate) {

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.EvidentTransaction;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.model.PassGrounds;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.SwitchedOffCall;
 import dev.eoslint.analyzer.model.UnreadCall;
@@ -71,7 +72,9 @@ record EffectItems(KafkaApplication application, MainFindings findings) {
     return writes.isEmpty()
         ? Stream.of(
             Items.EFFECTS.passed(
-                begin, "No call that was followed in this transaction changes another system."))
+                begin,
+                PassGrounds.OfCall.NO_EFFECT,
+                "No call that was followed in this transaction changes another system."))
         : writes.stream().flatMap(this::of);
   }
 
@@ -131,18 +134,27 @@ record EffectItems(KafkaApplication application, MainFindings findings) {
           Items.EFFECTS,
           info ->
               guard.isPresent() || effect.failsOnRetry()
-                  ? Items.EFFECTS.passed(site, MainFindings.explanationOf(info))
+                  ? Items.EFFECTS.passed(
+                      site, PassGrounds.OfCall.DUPLICATE_CHECK, MainFindings.explanationOf(info))
                   : MainFindings.undecided(info, Items.EFFECTS));
     } else if (guard.isPresent()) {
       String reason = "'%s' is guarded: %s.".formatted(effect.call(), guard.get().description());
       return Stream.of(
           guard.get().kind() == IdempotencyEvidence.Kind.DECLARED
               ? Items.EFFECTS.accepted(site, reason)
-              : Items.EFFECTS.passed(site, reason));
+              : Items.EFFECTS.passed(
+                  site,
+                  guard.get().kind() == IdempotencyEvidence.Kind.KEY
+                      ? PassGrounds.OfCall.KEY_FROM_RECORD
+                      : PassGrounds.OfCall.DUPLICATE_CHECK,
+                  reason));
     } else if (effect.repetition() == Effect.Repetition.SAME_END_STATE
         || (understood && !effect.isUnguarded())) {
       return Stream.of(
-          Items.EFFECTS.passed(site, "A repeat of '%s' adds nothing.".formatted(effect.call())));
+          Items.EFFECTS.passed(
+              site,
+              PassGrounds.OfCall.SAME_STATE,
+              "A repeat of '%s' adds nothing.".formatted(effect.call())));
     }
     return Stream.of(
         Items.EFFECTS.notChecked(

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Environments;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.MainSetting;
+import dev.eoslint.analyzer.model.PassGrounds;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.Provenance;
 import dev.eoslint.analyzer.model.Site;
@@ -51,6 +52,7 @@ record IdItems(KafkaApplication application, MainFindings findings) {
               part ->
                   Items.IDS.passed(
                       site,
+                      PassGrounds.OfId.UNIQUE_PART,
                       "The id differs between instances, since it includes %s.".formatted(part)));
     } else if (!Provenance.isSameInEveryInstance(id, producer.module(), application)) {
       return Stream.empty();
@@ -86,6 +88,7 @@ record IdItems(KafkaApplication application, MainFindings findings) {
             .anyMatch(each -> each.exact() && each.module().equals(Optional.of(producer.module())))
         ? Items.IDS.passed(
             info.site(),
+            PassGrounds.OfId.SINGLE_INSTANCE,
             "The id is constant, but the only instance stops before its successor starts.")
         : MainFindings.undecided(info, Items.IDS);
   }

@@ -1,9 +1,11 @@
 package dev.eoslint.analyzer.lint.account;
 
 import dev.eoslint.analyzer.model.CoverageGap;
+import dev.eoslint.analyzer.model.PassGrounds;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
 import java.util.List;
+import java.util.Optional;
 
 /** Makes the items of one check. */
 record Items(MainCheck check) {
@@ -14,8 +16,16 @@ record Items(MainCheck check) {
   static final String SUPPRESS =
       "Check it yourself, and suppress 'not-checked' there with a reason.";
 
-  CheckedItem passed(Site site, String reason) {
-    return of(site, CheckedItem.Outcome.PASSED, reason);
+  CheckedItem passed(Site site, PassGrounds grounds, String reason) {
+    return new CheckedItem(
+        check,
+        site,
+        CheckedItem.Outcome.PASSED,
+        reason,
+        "",
+        false,
+        List.of(),
+        Optional.of(grounds));
   }
 
   CheckedItem notApplicable(Site site, String reason) {

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.MainSetting;
+import dev.eoslint.analyzer.model.PassGrounds;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.SettingResolver;
 import dev.eoslint.analyzer.model.Site;
@@ -54,6 +55,7 @@ record StreamsItems(KafkaApplication application, EffectItems effects) {
                     new Items(MainCheck.of(setting))
                         .passed(
                             guarantee,
+                            PassGrounds.OfSetting.SET_BY_STREAMS,
                             "Under exactly-once, Kafka Streams sets %s itself."
                                 .formatted(setting.key()))),
         effects.of(
