@@ -115,6 +115,30 @@ final class FailOnUncheckedTest {
   }
 
   @Test
+  void entryOfASettledItemFailsNoRunAndIsPruned() throws IOException {
+    project.run("baseline", OPTION);
+    project.replace(FILE, "${TX}", "${HOSTNAME}-");
+
+    Call.Outcome settled = project.run(OPTION, "--fail-on-stale-baseline", "--verbose");
+    assertThat(settled.exitCode()).isZero();
+    assertThat(settled.err()).contains("Stale baseline entry");
+
+    project.run("baseline", "--prune", OPTION);
+    assertThat(project.run(OPTION, "--verbose").err()).doesNotContain("Stale baseline entry");
+  }
+
+  @Test
+  void suppressionOfASettledImportFailsNoRun() throws IOException {
+    project.replace(FILE, "${TX}", "${HOSTNAME}-");
+    project.replace(
+        "src/main/java/Invoices.java",
+        "import ",
+        "// eoslint:ignore[not-checked] reviewed\nimport ");
+
+    assertThat(project.run(OPTION).exitCode()).isZero();
+  }
+
+  @Test
   void baselineAcceptsTheItemButNoLaterMistake() throws IOException {
     project.run("baseline", OPTION);
     project.run("baseline");

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.baseline.FindingKey;
 import dev.eoslint.analyzer.baseline.Matching;
 import dev.eoslint.analyzer.lint.EffectCallers;
 import dev.eoslint.analyzer.lint.Mistakes;
+import dev.eoslint.analyzer.lint.account.MainCheckAccount;
 import dev.eoslint.analyzer.lint.suppression.SiblingRules;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
@@ -20,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A run's findings, matched with the entries of the baseline. */
 final class BaselineMatch {
@@ -174,9 +176,25 @@ final class BaselineMatch {
     return notes;
   }
 
-  /** Returns a note in {@code file} for each entry whose finding is gone. */
+  /** Returns a note in {@code file} for each entry whose mistake is gone. */
   List<Notice> staleEntries(String file, Predicate<Finding> open) {
-    return staleLines(open).stream()
+    return staleNotes(file, staleLines(open).stream().filter(line -> !isOfUnchecked(line)));
+  }
+
+  /**
+   * Returns the same for the entries of places that were not checked. They fail no run, since a
+   * release that follows more code settles such a place without any edit.
+   */
+  List<Notice> settledEntries(String file, Predicate<Finding> open) {
+    return staleNotes(file, staleLines(open).stream().filter(this::isOfUnchecked));
+  }
+
+  private boolean isOfUnchecked(int line) {
+    return entry(line).rule().equals(MainCheckAccount.RULE);
+  }
+
+  private List<Notice> staleNotes(String file, Stream<Integer> lines) {
+    return lines
         .map(
             line ->
                 note(

@@ -184,6 +184,7 @@ public final class Checker {
         Stream.of(
                 earlier.notes(),
                 match.driftedEntries(file, shownIn(result), Predicate.not(Drift::outdatesEntry)),
+                match.settledEntries(file, shownIn(result)),
                 match.replacedEntries(file, shownIn(result)),
                 match.vagueEntries(file, known.baselined()))
             .flatMap(List::stream)

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.lint;
 
+import dev.eoslint.analyzer.lint.account.MainCheckAccount;
 import dev.eoslint.analyzer.lint.suppression.RuleName;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Setting;
@@ -25,10 +26,14 @@ record StaleSuppressions(KafkaApplication application, SourceTree sources) {
       Pattern.compile(
           "[\\s{}]*+(?:(?:import|package) [^;]*;|(?i:log|logger|System\\.(?:out|err))\\.\\w+\\(\"[^\"]*\"\\);)?\\s*(?://.*)?");
 
-  /** An entry of a settings file never is: another file may override it, or no client read it. */
+  /**
+   * Returns whether it is certain. An entry of a settings file never is: another file may override
+   * it, or no client read it. Nor is a place that was not checked, which can be an import.
+   */
   boolean isCertain(RuleName unused, Site scope) {
     String file = scope.file();
-    return (FileKind.JAVA.isOf(file) || FileKind.OTHER_JVM_SOURCE.isOf(file))
+    return !unused.accepts(MainCheckAccount.RULE)
+        && (FileKind.JAVA.isOf(file) || FileKind.OTHER_JVM_SOURCE.isOf(file))
         && (isInert(scope) || (RULES_ON_ID_VALUE.contains(unused.name()) && buildsItsIds(file)));
   }
 
