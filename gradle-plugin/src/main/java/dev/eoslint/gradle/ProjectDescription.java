@@ -34,7 +34,19 @@ record ProjectDescription(Project project) {
   private static final Pattern JAR = Pattern.compile("([\\w.+-]+\\.jar) \\(");
   private static final Pattern COORDINATES =
       Pattern.compile("[\\w.-]+:([\\w.-]+):\\W?([\\w.+-]*[\\w+])");
-  private static final Set<String> TEST_WORDS = Set.of("it", "inttest", "test", "tests");
+  private static final Set<String> TEST_WORDS =
+      Set.of(
+          "benchmark",
+          "benchmarks",
+          "e2e",
+          "gatling",
+          "inttest",
+          "it",
+          "itest",
+          "jcstress",
+          "jmh",
+          "test",
+          "tests");
 
   /** Returns the folder of a project, and those of its subprojects that lie elsewhere. */
   static List<Path> folders(Project project) {

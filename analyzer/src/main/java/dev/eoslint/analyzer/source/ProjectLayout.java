@@ -39,7 +39,19 @@ final class ProjectLayout {
   private static final Set<String> BUILD_FILES =
       DataTable.set(ProjectLayout.class, "project-layout.txt", "build-files");
 
-  private static final Set<String> TEST_WORDS = Set.of("it", "inttest", "test", "tests");
+  private static final Set<String> TEST_WORDS =
+      Set.of(
+          "benchmark",
+          "benchmarks",
+          "e2e",
+          "gatling",
+          "inttest",
+          "it",
+          "itest",
+          "jcstress",
+          "jmh",
+          "test",
+          "tests");
 
   private static final Pattern WORD_BOUNDARY = Pattern.compile("[-_.]|(?<=[a-z0-9])(?=[A-Z])");
 
@@ -117,8 +129,9 @@ final class ProjectLayout {
   }
 
   /**
-   * Returns whether a folder holds tests: a source set such as {@code src/test}, {@code src/it} or
-   * {@code src/integrationTest}, or the folder {@code test} beside the folder {@code src}.
+   * Returns whether a folder holds tests: a source set such as {@code src/test}, {@code src/it},
+   * {@code src/integrationTest} or {@code src/jmh}, or the folder {@code test} beside the folder
+   * {@code src}.
    *
    * @param parent name of the folder above it
    * @param folder its name

@@ -20,7 +20,7 @@ final class SourceSets {
       Pattern.compile("\\b(setSrcDirs|srcDirs? ?(?:\\+?=)?) ?(.*)");
   private static final Pattern MAIN = Pattern.compile("\\bmain\\b");
   private static final Pattern TEST =
-      Pattern.compile("\\btest|Test|\\bit\\b(?!\\.)|\\bintegration");
+      Pattern.compile("\\btest|Test|\\bit\\b(?!\\.)|\\bintegration|\\bjmh|\\bbenchmark|\\be2e");
 
   /** Tokens that come from a file instead may hold placeholders for the application. */
   private static final Pattern LISTED_TOKENS =
