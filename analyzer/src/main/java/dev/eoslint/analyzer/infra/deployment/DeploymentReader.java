@@ -64,11 +64,7 @@ public final class DeploymentReader {
             new ServedConfiguration(files, modules),
             envFiles.launched(),
             matched,
-            ModuleMatching.byOnlyApplication(unmatched, modules),
-            workloads.stream()
-                .filter(each -> each.count().number() > 1)
-                .map(each -> each.rendering().source())
-                .collect(Collectors.toSet()));
+            ModuleMatching.byOnlyApplication(unmatched, modules));
     Map<ApplicationModule, List<Environment>> environments = new LinkedHashMap<>();
     targets.forEach((module, own) -> environments.put(module, assembly.of(module, own)));
     return new Deployments(

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.infra.deployment;
 
 import dev.eoslint.analyzer.config.AttachedFile;
+import dev.eoslint.analyzer.config.Stages;
 import dev.eoslint.analyzer.config.spring.ProfileActivation;
 import dev.eoslint.analyzer.config.spring.SpringEnvironment;
 import dev.eoslint.analyzer.infra.workload.ImageName;
@@ -11,6 +12,7 @@ import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.Deployment;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
+import dev.eoslint.analyzer.source.Folders;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -29,15 +31,13 @@ import java.util.stream.Stream;
  * @param launched the variables of launch scripts
  * @param matched the module of each workload whose code is in the tree
  * @param possible the workloads that may run an application which none certainly does
- * @param scalingFiles the files that run several instances of anything
  */
 record EnvironmentAssembly(
     ModuleImages images,
     ServedConfiguration served,
     Map<ApplicationModule, Map<String, List<Value>>> launched,
     Map<Workload, ApplicationModule> matched,
-    Map<ApplicationModule, List<Workload>> possible,
-    Set<String> scalingFiles) {
+    Map<ApplicationModule, List<Workload>> possible) {
 
   List<Environment> of(ApplicationModule module, List<Target> targets) {
     return targets.stream()
@@ -58,7 +58,6 @@ record EnvironmentAssembly(
         .toList();
   }
 
-  /** A Compose file that scales another service is written with the number of instances in mind. */
   private List<Deployment> deployments(ApplicationModule module, Target target, List<Target> all) {
     return target.workloads().stream()
         .filter(workload -> matched.containsKey(workload) || !target.stated().isEmpty())
@@ -66,10 +65,22 @@ record EnvironmentAssembly(
             workload ->
                 workload.asDeployment(
                     Optional.of(module),
-                    (target.inProduction() && !hasTwin(workload, target, all))
-                        || (workload.platform() == Platform.COMPOSE
-                            && scalingFiles.contains(workload.rendering().source()))))
+                    target.inProduction()
+                        && !mayBeOfDeveloper(workload, target)
+                        && !hasTwin(workload, target, all)))
         .toList();
+  }
+
+  /**
+   * Returns whether a workload is in a Compose file that names no stage and is no stack file of
+   * Swarm. Such a file can show that several instances run, but not that production has only one.
+   */
+  private static boolean mayBeOfDeveloper(Workload workload, Target target) {
+    List<String> words = Stages.wordsOf(Folders.name(workload.rendering().source()));
+    return workload.platform() == Platform.COMPOSE
+        && target.stage().isEmpty()
+        && target.stated().isEmpty()
+        && (!words.contains("stack") || words.contains("compose"));
   }
 
   /**

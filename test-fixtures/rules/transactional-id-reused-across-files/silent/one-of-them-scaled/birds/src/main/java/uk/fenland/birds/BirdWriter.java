@@ -15,7 +15,7 @@ public final class BirdWriter {
   public BirdWriter(String servers) {
     Map<String, Object> config = new HashMap<>();
     config.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, servers);
-    config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "fenland-tx");  // expect: hardcoded-transactional-id (info)
+    config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "fenland-tx");  // expect: hardcoded-transactional-id
     producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
     producer.initTransactions();
   }
