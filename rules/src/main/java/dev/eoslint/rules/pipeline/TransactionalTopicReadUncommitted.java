@@ -64,6 +64,7 @@ public final class TransactionalTopicReadUncommitted implements Rule {
     for (StreamsReaders.Reader streams : StreamsReaders.of(application)) {
       Isolation.uncommitted(streams.consumer(), application)
           .flatMap(isolation -> ofTopology(isolation, streams.certain(), inputs).stream())
+          .map(problem -> problem.withRelated(streams.topology(), "the topology"))
           .forEach(problems::add);
     }
     for (Consumer file : filesWithoutCode(application)) {

@@ -21,9 +21,10 @@ public final class StreamsReaders {
   /**
    * The consumer of a topology, with its topics.
    *
+   * @param topology where the topology reads its input
    * @param certain false if other settings may apply to the topology, or exactly-once may be on
    */
-  public record Reader(Consumer consumer, boolean certain) {}
+  public record Reader(Consumer consumer, Site topology, boolean certain) {}
 
   /** Returns one for each topology and each application that may run it. */
   public static List<Reader> of(KafkaApplication application) {
@@ -36,6 +37,7 @@ public final class StreamsReaders {
               readers.add(
                   new Reader(
                       consumerOf(streams, flow, application),
+                      flow.entry(),
                       runners.stream().allMatch(other -> other.configs().equals(streams.configs()))
                           && streams.configs().stream()
                               .allMatch(

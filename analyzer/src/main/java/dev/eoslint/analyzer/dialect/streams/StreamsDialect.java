@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.config.ConfigFile;
 import dev.eoslint.analyzer.dialect.spi.Dialect;
 import dev.eoslint.analyzer.dialect.spi.DialectSession;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
+import dev.eoslint.analyzer.dialect.spi.StreamsCode;
 import dev.eoslint.analyzer.dialect.spi.Triggers;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.source.SourceFile;
@@ -31,6 +32,9 @@ public final class StreamsDialect implements Dialect {
 
     @Override
     public void finish() {
+      if (!StreamsCode.mayBeIn(module.project())) {
+        return;
+      }
       Map<SourceFile, ConfigFile> files = module.configurations().standaloneFiles();
       files.forEach((file, content) -> StreamsFiles.read(file, content, module.facts()));
       QuarkusStreams.read(files, module);

@@ -1,10 +1,10 @@
 package dev.eoslint.analyzer.lint.account;
 
 import dev.eoslint.analyzer.analysis.ReadApplication;
+import dev.eoslint.analyzer.coverage.Endpoint;
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.ConstantId;
 import dev.eoslint.analyzer.model.EvidentTransaction;
-import dev.eoslint.analyzer.model.Provenance;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.source.FileKind;
@@ -28,10 +28,16 @@ import java.util.stream.Stream;
  * @param withId the modules that have an id with an outcome
  */
 record UnfollowedIds(ReadApplication read, Set<ApplicationModule> withId) {
-  /** A mere {@code transactionId} is most often that of a payment. */
+  /**
+   * A mere {@code transactionId} is most often that of a payment. A blank id and the declaration of
+   * a method ask for nothing.
+   */
   private static final Pattern ASKS_FOR_TRANSACTIONS =
       Pattern.compile(
-          "(?i:transactional[.-]id|transaction(?:al)?[._-]?id[._-]?prefix)\\b|TRANSACTIONAL_ID_CONFIG|\\b(?:initTransactions|sendOffsetsToTransaction|new KafkaTransactionManager)\\b|(?i:exactly_once_v2)");
+          "(?i:transactional[.-]id|transaction(?:al)?[._-]?id[._-]?prefix)\\b(?! *[=:] *\"\" *$)|TRANSACTIONAL_ID_CONFIG|\\b(?:(?<![\\w>] )(?:initTransactions|sendOffsetsToTransaction)|new KafkaTransactionManager)\\b|(?i:exactly_once_v2)");
+
+  private static final Pattern OF_STREAMS =
+      Pattern.compile("(?i)exactly_once_v2|kafka[.-]streams\\.");
 
   /** Spares most files the slower pattern. */
   private static final List<String> WORD_STEMS =
@@ -72,7 +78,7 @@ record UnfollowedIds(ReadApplication read, Set<ApplicationModule> withId) {
             producer ->
                 unreachedSends.stream().map(this::moduleOf).anyMatch(producer.module()::equals))
         .flatMap(producer -> producer.identities().stream())
-        .filter(id -> IdItems.uniqueParts(id.value()).anyMatch(Provenance.PER_PARTITION::equals))
+        .filter(id -> new UniqueParts(id).includePartition())
         .map(
             id ->
                 Items.IDS.notChecked(
@@ -91,7 +97,8 @@ record UnfollowedIds(ReadApplication read, Set<ApplicationModule> withId) {
         .filter(file -> !withId.contains(read.units().modules().owning(file.path())))
         .filter(file -> WORD_STEMS.stream().anyMatch(sources.text(file).content()::contains))
         .sorted(Comparator.comparing((SourceFile file) -> CODE.contains(file.kind())))
-        .flatMap(file -> firstMention(sources.text(file).withoutComments()).stream())
+        .flatMap(
+            file -> firstMention(sources.text(file).withoutComments(), hasLeftovers(file)).stream())
         .forEach(
             site ->
                 first.putIfAbsent(
@@ -126,12 +133,27 @@ record UnfollowedIds(ReadApplication read, Set<ApplicationModule> withId) {
     return first.values().stream();
   }
 
-  private static Optional<Site> firstMention(SourceText text) {
+  /**
+   * Returns whether what a file sets for Kafka Streams is left over: the Kafka code of its module
+   * is in view, and has no topology.
+   */
+  private boolean hasLeftovers(SourceFile file) {
+    ApplicationModule module = read.units().modules().owning(file.path());
+    List<Endpoint.Role> roles =
+        read.endpoints().stream()
+            .filter(each -> moduleOf(each.site()).equals(module))
+            .map(Endpoint::role)
+            .toList();
+    return !CODE.contains(file.kind()) && !roles.isEmpty() && !roles.contains(Endpoint.Role.SOURCE);
+  }
+
+  private static Optional<Site> firstMention(SourceText text, boolean withoutStreams) {
     return IntStream.rangeClosed(1, text.lineCount())
         .filter(
             line ->
                 ASKS_FOR_TRANSACTIONS.matcher(text.line(line)).find()
-                    && !text.line(line).startsWith("import "))
+                    && !text.line(line).startsWith("import ")
+                    && !(withoutStreams && OF_STREAMS.matcher(text.line(line)).find()))
         .mapToObj(line -> new Site(text.path(), line, 1, line, 1))
         .findFirst();
   }

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.dialect.spring.factory;
 
 import dev.eoslint.analyzer.config.spring.SpringEnvironment;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
+import dev.eoslint.analyzer.dialect.spi.StreamsCode;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.dialect.spring.boot.BootSettings;
@@ -44,6 +45,7 @@ public record ConfiguredClients(
     }
     List<ClientConfig> streams = BootSettings.streams(environment);
     if (!streams.isEmpty()
+        && StreamsCode.mayBeIn(module.project())
         && !isLeftToBinder()
         && beans.ofType(Set.of(SpringTypes.STREAMS_CONFIGURATION)).isEmpty()) {
       addStreams(streams);
