@@ -38,6 +38,7 @@ import dev.eoslint.analyzer.model.ProducerState;
 import dev.eoslint.analyzer.model.ProtocolFaults;
 import dev.eoslint.analyzer.model.RedundantWait;
 import dev.eoslint.analyzer.model.RepeatedSend;
+import dev.eoslint.analyzer.model.ReplyContainer;
 import dev.eoslint.analyzer.model.Resend;
 import dev.eoslint.analyzer.model.Sending;
 import dev.eoslint.analyzer.model.Setting;
@@ -150,7 +151,8 @@ public final class Linker {
         parts.merge(ConsumerProtocol::spanningTransactions, SpanningTransaction::poll),
         parts.merge(ConsumerProtocol::aheadOffsets, AheadOffsets::site),
         parts.merge(ConsumerProtocol::assumedPipelines, AssumedPipeline::producer),
-        parts.merge(ConsumerProtocol::assumedSettings, AssumedSettings::reader));
+        parts.merge(ConsumerProtocol::assumedSettings, AssumedSettings::reader),
+        parts.merge(ConsumerProtocol::replyContainers, ReplyContainer::site));
   }
 
   private static PlainConsuming plainConsuming(Parts<PlainConsuming> parts) {

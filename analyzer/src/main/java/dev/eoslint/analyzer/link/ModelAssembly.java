@@ -43,6 +43,7 @@ import dev.eoslint.analyzer.model.ProducerCall;
 import dev.eoslint.analyzer.model.ProducerState;
 import dev.eoslint.analyzer.model.RedundantWait;
 import dev.eoslint.analyzer.model.RepeatedSend;
+import dev.eoslint.analyzer.model.ReplyContainer;
 import dev.eoslint.analyzer.model.Resend;
 import dev.eoslint.analyzer.model.Sending;
 import dev.eoslint.analyzer.model.ShareConsumer;
@@ -301,7 +302,8 @@ public final class ModelAssembly {
         facts.seen(SpanningTransaction.class),
         facts.seen(AheadOffsets.class),
         facts.seen(AssumedPipeline.class, clients),
-        facts.seen(AssumedSettings.class, clients));
+        facts.seen(AssumedSettings.class, clients),
+        facts.seen(ReplyContainer.class));
   }
 
   private TransactionalOffsets offsets(OffsetsFact seen) {

@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.model.ReplyContainer;
 import dev.eoslint.analyzer.model.SettingResolver;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
@@ -62,6 +63,12 @@ record CoverageSurvey(SourceTree sources, Predicate<String> reported) {
     gaps.removeIf(gap -> gap.site().library().isPresent());
     gaps.addAll(
         Unreached.gaps(read.endpoints(), flows, gaps).stream()
+            .filter(
+                gap ->
+                    !application
+                        .consuming()
+                        .replyContainers()
+                        .contains(new ReplyContainer(gap.site())))
             .filter(gap -> isReported(gap.site()))
             .toList());
     if (flows.isEmpty() && gaps.isEmpty()) {

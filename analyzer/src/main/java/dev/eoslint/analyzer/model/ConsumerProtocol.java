@@ -13,6 +13,7 @@ import java.util.List;
  * @param aheadOffsets offsets that transactions are given without the records before them
  * @param assumedPipelines the transactional pipelines that are only assumed
  * @param assumedSettings the settings that consumers are assumed to get from outside their code
+ * @param replyContainers the containers that only receive the replies to requests
  */
 public record ConsumerProtocol(
     List<GroupCall> groupCalls,
@@ -21,7 +22,8 @@ public record ConsumerProtocol(
     List<SpanningTransaction> spanningTransactions,
     List<AheadOffsets> aheadOffsets,
     List<AssumedPipeline> assumedPipelines,
-    List<AssumedSettings> assumedSettings) {
+    List<AssumedSettings> assumedSettings,
+    @Internal List<ReplyContainer> replyContainers) {
 
   /** Copies the lists. */
   public ConsumerProtocol {
@@ -32,6 +34,27 @@ public record ConsumerProtocol(
     aheadOffsets = List.copyOf(aheadOffsets);
     assumedPipelines = List.copyOf(assumedPipelines);
     assumedSettings = List.copyOf(assumedSettings);
+    replyContainers = List.copyOf(replyContainers);
+  }
+
+  /** Creates a protocol without reply containers. */
+  public ConsumerProtocol(
+      List<GroupCall> groupCalls,
+      List<ShareConsumer> shareConsumers,
+      List<ShareUse> shareUses,
+      List<SpanningTransaction> spanningTransactions,
+      List<AheadOffsets> aheadOffsets,
+      List<AssumedPipeline> assumedPipelines,
+      List<AssumedSettings> assumedSettings) {
+    this(
+        groupCalls,
+        shareConsumers,
+        shareUses,
+        spanningTransactions,
+        aheadOffsets,
+        assumedPipelines,
+        assumedSettings,
+        List.of());
   }
 
   /** Creates a protocol without assumptions. */

@@ -50,6 +50,8 @@ public final class SpringTypes {
   public static final String OWNER_ATTRIBUTE = "container factory";
 
   private static final String REPLYING_TEMPLATE = KAFKA + "requestreply.ReplyingKafkaTemplate";
+  private static final String AGGREGATING_TEMPLATE =
+      KAFKA + "requestreply.AggregatingReplyingKafkaTemplate";
   private static final String ROUTING_TEMPLATE = KAFKA + "core.RoutingKafkaTemplate";
 
   private static final Set<String> BOOT_PROPERTIES =
@@ -63,6 +65,15 @@ public final class SpringTypes {
               + ".ConcurrentKafkaListenerContainerFactoryConfigurer",
           "org.springframework.boot.kafka.autoconfigure"
               + ".ConcurrentKafkaListenerContainerFactoryConfigurer");
+
+  /** The types of a listener container. A bean of each can be asked for as any other. */
+  private static final Set<String> CONTAINERS =
+      Set.of(
+          KAFKA + "listener.MessageListenerContainer",
+          KAFKA + "listener.GenericMessageListenerContainer",
+          KAFKA + "listener.AbstractMessageListenerContainer",
+          KAFKA + "listener.KafkaMessageListenerContainer",
+          KAFKA + "listener.ConcurrentMessageListenerContainer");
 
   /** Interfaces under which a bean of a class is asked for. */
   private static final Map<String, Set<String>> IMPLEMENTATIONS =
@@ -100,7 +111,9 @@ public final class SpringTypes {
 
   /** Returns the types that a bean may be declared with to be found when {@code asked} is asked. */
   public static Set<String> declaredAs(String asked) {
-    return Optional.ofNullable(IMPLEMENTATIONS.get(asked)).orElseGet(() -> Set.of(asked));
+    return CONTAINERS.contains(asked)
+        ? CONTAINERS
+        : Optional.ofNullable(IMPLEMENTATIONS.get(asked)).orElseGet(() -> Set.of(asked));
   }
 
   /**
@@ -117,6 +130,11 @@ public final class SpringTypes {
 
   public static boolean isTemplate(String name) {
     return name.equals(TEMPLATE) || name.equals(OPERATIONS) || name.equals(ROUTING_TEMPLATE);
+  }
+
+  /** Returns whether this is a template that listens to a container for its replies. */
+  public static boolean isReplyingTemplate(String name) {
+    return name.equals(REPLYING_TEMPLATE) || name.equals(AGGREGATING_TEMPLATE);
   }
 
   public static boolean isKnown(String name) {

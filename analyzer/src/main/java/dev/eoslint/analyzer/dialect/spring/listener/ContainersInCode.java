@@ -19,8 +19,12 @@ import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.ListenerInCode;
+import dev.eoslint.analyzer.kafka.ClientRole;
 import dev.eoslint.analyzer.model.AssumedPipeline;
+import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.CoverageGap;
+import dev.eoslint.analyzer.model.Framework;
+import dev.eoslint.analyzer.model.ReplyContainer;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.UnreadCall;
 import dev.eoslint.analyzer.model.Value;
@@ -71,6 +75,7 @@ public final class ContainersInCode implements LibrarySemantics {
     private Overrides overrides = new Overrides(List.of(), true);
     private List<Site> listeners = List.of();
     private boolean transactional;
+    private boolean forReplies;
     private Optional<ClientFact> producer = Optional.empty();
     private Optional<ClientFact> consumer = Optional.empty();
 
@@ -97,6 +102,11 @@ public final class ContainersInCode implements LibrarySemantics {
   }
 
   @Override
+  public boolean followsSubclassesOf(String qualifiedName) {
+    return SpringTypes.isReplyingTemplate(qualifiedName);
+  }
+
+  @Override
   public Optional<AbstractValue> call(Invocation call) {
     if (call.creates(SpringTypes.CONTAINER_PROPERTIES)) {
       return Optional.of(
@@ -118,6 +128,8 @@ public final class ContainersInCode implements LibrarySemantics {
               PACKAGE + "ConcurrentMessageListenerContainer",
               madeBy(factory, topicsIn(call), call.site(), at),
               call));
+    } else if (call.method().equals("<init>") && SpringTypes.isReplyingTemplate(call.typeName())) {
+      takeReplies(call);
     } else if (call.arguments().size() >= 2) {
       // A library that is given both parts makes the container, as Spring Integration's DSL does.
       draftOf(call.argumentOrOpaque(1))
@@ -134,6 +146,25 @@ public final class ContainersInCode implements LibrarySemantics {
       }
     }
     return draft.flatMap(known -> change(known, call));
+  }
+
+  /**
+   * Marks the container that a replying template is made with, unless a subclass has its own code
+   * for the records. Source: the constructor of {@code ReplyingKafkaTemplate}, which sets itself as
+   * the listener.
+   */
+  private void takeReplies(Invocation constructor) {
+    TypeSymbol caller = constructor.frame().type();
+    if (caller.superTypeNames().contains(constructor.typeName())
+        && caller
+            .declaredMethods(method -> method.name().equals("onMessage"))
+            .findAny()
+            .isPresent()) {
+      return;
+    }
+    constructor.argumentOrOpaque(1).alternatives().stream()
+        .flatMap(container -> draftOf(container).stream())
+        .forEach(draft -> draft.forReplies = true);
   }
 
   private Draft madeBy(AbstractValue factory, List<Value> topics, Site site, Execution at) {
@@ -268,12 +299,14 @@ public final class ContainersInCode implements LibrarySemantics {
 
   /** Adds the consumers, and a gap for each listener whose container is not known. */
   public void finish() {
+    drafts.values().stream().filter(draft -> draft.forReplies).distinct().forEach(this::addReplies);
     drafts.values().stream()
         .distinct()
         .flatMap(draft -> draft.consumer.stream())
         .forEach(facts::addConsumer);
     assumePipelines();
-    if (drafts.values().stream().anyMatch(draft -> draft.transactional && !draft.isFollowed())) {
+    if (drafts.values().stream()
+        .anyMatch(draft -> draft.transactional && !draft.forReplies && !draft.isFollowed())) {
       nameServiceActivators();
     }
     registrations.forEach(
@@ -285,6 +318,25 @@ public final class ContainersInCode implements LibrarySemantics {
                     CoverageGap.Kind.UNRESOLVED_FACTORY,
                     "A listener that is registered in code was not checked against its container.",
                     "Declare it with @KafkaListener, or review its container manually."));
+          }
+        });
+  }
+
+  /**
+   * Adds a reply container. Its consumer is a reader like any other, even if its factory is
+   * unknown.
+   */
+  private void addReplies(Draft draft) {
+    draft.creation.ifPresent(
+        site -> {
+          facts.see(new ReplyContainer(site));
+          if (draft.consumer.isEmpty()) {
+            ClientFact unknown =
+                new ClientFact(
+                    site,
+                    Framework.SPRING_KAFKA,
+                    List.of(ClientConfig.unknown(ClientRole.CONSUMER)));
+            draft.consumer = Optional.of(consumers.of(unknown, draft.overrides, draft.topics));
           }
         });
   }
