@@ -270,6 +270,13 @@ final class UnitAnalysis {
                 interpreter,
                 file -> own.contains(file) || claimed.contains(file.path()),
                 this::isClaimed));
+    entries.types().stream()
+        .filter(
+            type -> project.sources().file(type.file().path()).filter(own::contains).isPresent())
+        .forEach(
+            type ->
+                interpreter.createUnreadClients(
+                    type, () -> facts.startExecution(Optional.empty())));
     sessions.forEach(DialectSession::finish);
     sessions.forEach(DialectSession::conclude);
     facts.sightings().stream()

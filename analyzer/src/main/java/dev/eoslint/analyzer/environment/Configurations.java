@@ -420,12 +420,12 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
 
   @Override
   public Value variable(String name, Site site) {
-    return external(name, "environment variable ", site);
+    return external(name, /* ofEnvironment= */ true, site);
   }
 
   @Override
   public Value systemProperty(String name, Site site) {
-    return external(name, "system property ", site);
+    return external(name, /* ofEnvironment= */ false, site);
   }
 
   @Override
@@ -447,11 +447,14 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
   }
 
   /** What deployment files set comes first, unless they leave open what a telling name tells. */
-  private Value external(String name, String kind, Site site) {
+  private Value external(String name, boolean ofEnvironment, Site site) {
     Value conventional =
         InstanceUniqueNames.isInstanceUnique(name)
-            ? new Value.PerInstance(
-                kind + name, InstanceUniqueNames.isNameOfPod(name), List.of(site))
+            ? InstanceUniqueNames.valueOf(
+                name,
+                (ofEnvironment ? "environment variable " : "system property ") + name,
+                ofEnvironment,
+                site)
             : new Value.External(name, Optional.empty(), List.of(site));
     return deployments
         .variable(unit.main(), name)

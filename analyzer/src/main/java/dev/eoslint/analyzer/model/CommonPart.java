@@ -11,6 +11,7 @@ public enum CommonPart {
   /** The name or number of a thread, which each process counts from the same start. */
   THREAD("thread"),
   CLASS_NAME("class name"),
+  ENUM_CONSTANT("enum constant"),
   TOPIC_NAME("topic"),
   /** An {@code ARG} of a Dockerfile, which the build fills in for all containers of the image. */
   BUILD_ARGUMENT("build argument"),

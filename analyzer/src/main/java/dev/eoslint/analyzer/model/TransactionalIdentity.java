@@ -61,7 +61,9 @@ public record TransactionalIdentity(
     this(value, site, prefix, false);
   }
 
-  boolean keepsDefaultOf(String variable) {
+  /** Returns whether nothing in the repository overrides the default of {@code variable}. */
+  @Internal
+  public boolean keepsDefaultOf(String variable) {
     return assumptions.stream().anyMatch(each -> each.variable().equals(variable));
   }
 

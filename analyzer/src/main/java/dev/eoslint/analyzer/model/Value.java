@@ -111,10 +111,21 @@ public sealed interface Value {
    * @param evidence what shows it, for people: {@code "environment variable HOSTNAME"}
    * @param nameOfPod whether it is the name of the pod where Kubernetes runs the instance
    * @param origins the places that show it
+   * @param guessedFrom the variable, if only its name suggests that it differs
    */
-  record PerInstance(String evidence, boolean nameOfPod, List<Site> origins) implements Value {
+  record PerInstance(
+      String evidence,
+      boolean nameOfPod,
+      List<Site> origins,
+      @Internal Optional<String> guessedFrom)
+      implements Value {
     public PerInstance {
       origins = List.copyOf(origins);
+    }
+
+    /** Creates a value that is known to differ. */
+    public PerInstance(String evidence, boolean nameOfPod, List<Site> origins) {
+      this(evidence, nameOfPod, origins, Optional.empty());
     }
 
     /** Creates a value that need not be the name of a pod. */
@@ -124,10 +135,14 @@ public sealed interface Value {
 
     /**
      * Returns this value for a variable that has a default. With a random one, as in <code>
-     * ${HOSTNAME:${random.uuid}}</code>, the application does not count on the name of its pod.
+     * ${HOSTNAME:${random.uuid}}</code>, the application does not count on the name of its pod. A
+     * variable that no platform sets may well keep its default.
      */
     @Internal
-    public PerInstance withDefault(Value fallback) {
+    public Value withDefault(Value fallback) {
+      if (guessedFrom.isPresent()) {
+        return new External(guessedFrom.get(), Optional.of(fallback), origins);
+      }
       return fallback instanceof Random ? new PerInstance(evidence, origins) : this;
     }
   }
@@ -137,10 +152,16 @@ public sealed interface Value {
    *
    * @param evidence what shows it, for people: {@code "UUID.randomUUID()"}
    * @param origins the places that show it
+   * @param coarse whether instances often get the same one, as they do a date
    */
-  record Random(String evidence, List<Site> origins) implements Value {
+  record Random(String evidence, List<Site> origins, @Internal boolean coarse) implements Value {
     public Random {
       origins = List.copyOf(origins);
+    }
+
+    /** Creates a value that no two instances get. */
+    public Random(String evidence, List<Site> origins) {
+      this(evidence, origins, false);
     }
   }
 
@@ -293,9 +314,10 @@ public sealed interface Value {
     } else if (this instanceof External external) {
       return new External(external.name, external.defaultValue, extended, external.example);
     } else if (this instanceof PerInstance perInstance) {
-      return new PerInstance(perInstance.evidence, perInstance.nameOfPod, extended);
+      return new PerInstance(
+          perInstance.evidence, perInstance.nameOfPod, extended, perInstance.guessedFrom);
     } else if (this instanceof Random random) {
-      return new Random(random.evidence, extended);
+      return new Random(random.evidence, extended, random.coarse);
     } else if (this instanceof Composite composite) {
       return new Composite(composite.parts, extended);
     }

@@ -1,8 +1,11 @@
 package dev.eoslint.analyzer.config.placeholder;
 
 import dev.eoslint.analyzer.knowledge.DataTable;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.Value;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -19,6 +22,10 @@ public final class InstanceUniqueNames {
   /** Whole names, in lower case with dashes between words. */
   private static final Set<String> WHOLE_NAMES =
       DataTable.set(InstanceUniqueNames.class, "instance-names.txt", "whole-names");
+
+  /** The whole names that a platform or framework sets in each instance. */
+  private static final Set<String> OF_PLATFORMS =
+      DataTable.set(InstanceUniqueNames.class, "instance-names.txt", "of-platforms");
 
   /** The last words of names, in lower case with dashes between words. */
   private static final List<String> ENDINGS =
@@ -39,12 +46,28 @@ public final class InstanceUniqueNames {
    */
   public static boolean isInstanceUnique(String name) {
     String words = words(name);
-    if (WHOLE_NAMES.contains(words)) {
+    if (WHOLE_NAMES.contains(words) || OF_PLATFORMS.contains(words)) {
       return true;
     }
     boolean unique =
         ENDINGS.stream().anyMatch(ending -> words.equals(ending) || words.endsWith("-" + ending));
     return unique && Stream.of(words.split("-")).noneMatch(FOREIGN_WORDS::contains);
+  }
+
+  /**
+   * Returns the value of a variable that {@linkplain #isInstanceUnique tells instances apart},
+   * where no file sets it. Unless a platform sets it, that is only a guess.
+   *
+   * @param evidence names the variable for people
+   * @param ofEnvironment whether an environment variable can give the value
+   */
+  public static Value.PerInstance valueOf(
+      String name, String evidence, boolean ofEnvironment, Site site) {
+    return new Value.PerInstance(
+        evidence,
+        isNameOfPod(name),
+        List.of(site),
+        ofEnvironment && OF_PLATFORMS.contains(words(name)) ? Optional.empty() : Optional.of(name));
   }
 
   /**

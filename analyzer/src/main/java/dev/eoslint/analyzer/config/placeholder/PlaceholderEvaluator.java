@@ -75,8 +75,7 @@ record PlaceholderEvaluator(Site site, PropertyLookup properties) {
     boolean certain = defaultValue.isEmpty() || InstanceUniqueNames.isAlwaysSet(name);
     if (certain && InstanceUniqueNames.isInstanceUnique(name)) {
       Value.PerInstance value =
-          new Value.PerInstance(
-              evidence(name), InstanceUniqueNames.isNameOfPod(name), List.of(site));
+          InstanceUniqueNames.valueOf(name, evidence(name), /* ofEnvironment= */ true, site);
       return defaultValue.map(Supplier::get).map(value::withDefault).orElse(value);
     }
     return new Value.External(name, defaultValue.map(Supplier::get), List.of(site));

@@ -18,7 +18,17 @@ final class Assignments {
 
   /** Returns the value of a local variable that is assigned once. */
   static Optional<Code> ofLocal(Variable local, TypeSymbol in) {
-    return only(Stream.concat(local.initialiser().stream(), changesOf(local, in)), in);
+    return only(allOfLocal(local, in));
+  }
+
+  /** Returns the value of a field that is assigned once, and that nothing else can fill. */
+  static Optional<Code> ofField(TypeSymbol.FieldSymbol field) {
+    return only(allOfField(field));
+  }
+
+  /** Returns all that is assigned to a local variable. */
+  static List<Code> allOfLocal(Variable local, TypeSymbol in) {
+    return present(Stream.concat(local.initialiser().stream(), changesOf(local, in)), in);
   }
 
   static Stream<Expression> changesOf(Variable local, TypeSymbol in) {
@@ -29,17 +39,16 @@ final class Assignments {
   }
 
   /**
-   * Returns the value of a field that is assigned once, and that no framework or other class can
-   * fill.
+   * Returns all that is assigned to a field; nothing if a framework or another class can fill it.
    */
-  static Optional<Code> ofField(TypeSymbol.FieldSymbol field) {
+  static List<Code> allOfField(TypeSymbol.FieldSymbol field) {
     Variable declared = field.declaration();
     TypeSymbol owner = field.owner();
     if (!declared.isFinal()
         && (!declared.annotations().isEmpty() || !declared.modifiers().contains("private"))) {
-      return Optional.empty();
+      return List.of();
     }
-    return only(
+    return present(
         Stream.concat(
             declared.initialiser().stream(),
             TreeWalk.findMentioning(declared.name(), Expression.class, owner.declaration())
@@ -106,8 +115,11 @@ final class Assignments {
         : change;
   }
 
-  private static Optional<Code> only(Stream<Expression> values, TypeSymbol in) {
-    List<Expression> all = values.filter(value -> !value.isNull()).toList();
-    return all.size() == 1 ? Optional.of(new Code(all.get(0), in)) : Optional.empty();
+  private static Optional<Code> only(List<Code> values) {
+    return values.size() == 1 ? Optional.of(values.get(0)) : Optional.empty();
+  }
+
+  private static List<Code> present(Stream<Expression> values, TypeSymbol in) {
+    return values.filter(value -> !value.isNull()).map(value -> new Code(value, in)).toList();
   }
 }

@@ -14,6 +14,7 @@ import dev.eoslint.analyzer.symbols.ConstantTexts;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -47,6 +48,10 @@ public final class WrittenValues {
 
   private final BiFunction<String, Site, Value> lookups;
   private final Holders holders = new Holders(this::of, this::takeStep);
+
+  /** The values that were looked up under a key. */
+  private final Set<Value> options = new HashSet<>();
+
   private int steps;
 
   private WrittenValues(BiFunction<String, Site, Value> lookups) {
@@ -77,8 +82,9 @@ public final class WrittenValues {
     } else if (expression instanceof Expression.ClassLiteral type) {
       return source(code.in().resolve(type.type()).name(), code);
     } else if (expression instanceof Expression.Conditional choice) {
-      return Value.oneOf(
-          List.of(of(code.part(choice.whenTrue())), of(code.part(choice.whenFalse()))));
+      List<Value> both =
+          List.of(of(code.part(choice.whenTrue())), of(code.part(choice.whenFalse())));
+      return optionWithFallback(both).orElseGet(() -> Value.oneOf(both));
     } else if (expression instanceof Expression.Creation made) {
       return NAMED_BY_TOPIC.contains(made.type().simpleName()) && !made.arguments().isEmpty()
           ? of(code.part(made.arguments().get(0)))
@@ -108,11 +114,31 @@ public final class WrittenValues {
     return ++steps <= MOST_STEPS;
   }
 
+  /** Returns the value of a variable that is assigned once, or gets an option and its fallback. */
+  private Optional<Value> assigned(List<Code> values) {
+    return switch (values.size()) {
+      case 1 -> Optional.of(of(values.get(0)));
+      case 2 -> optionWithFallback(values.stream().map(this::of).toList());
+      default -> Optional.empty();
+    };
+  }
+
+  /**
+   * Returns an option with its default, if one of two values is looked up and the other is a
+   * constant. As in the interpreter, it does not matter how the test between them is written.
+   */
+  private Optional<Value> optionWithFallback(List<Value> both) {
+    return Optional.of(both)
+        .filter(any -> both.stream().anyMatch(options::contains))
+        .map(any -> AbstractValue.join(both.stream().map(AbstractValue::of).toList()).asValue())
+        .filter(joined -> joined.textByDefault().isPresent());
+  }
+
   private Value ofLocal(Variable local, TypeSymbol in) {
     MethodSymbol method =
         in.declaredMethods(each -> each.parameters().contains(local)).findFirst().orElse(null);
     if (method == null) {
-      return Assignments.ofLocal(local, in).map(this::of).orElseGet(Value::unknown);
+      return assigned(Assignments.allOfLocal(local, in)).orElseGet(Value::unknown);
     }
     return Assignments.changesOf(local, in).findAny().isPresent()
         ? Value.unknown()
@@ -146,8 +172,7 @@ public final class WrittenValues {
         && !field.declaration().isStatic()) {
       return source(holders.of(use.part(select.scope())) + name, use);
     }
-    return Assignments.ofField(field)
-        .map(this::of)
+    return assigned(Assignments.allOfField(field))
         .filter(value -> !value.hasPart(Value.Unknown.class))
         .orElseGet(() -> source(name, use));
   }
@@ -248,10 +273,16 @@ public final class WrittenValues {
                     .filter("TRANSACTIONAL_ID_CONFIG"::equals)
                     .map(any -> MainSetting.TRANSACTIONAL_ID.key()))
         .filter(key -> key.chars().anyMatch(Character::isLetter))
-        .map(key -> lookups.apply(key, call.site()))
+        .map(key -> option(key, call.site()))
         .map(
             value ->
                 arguments.size() == 2 ? withDefault(value, code.part(arguments.get(1))) : value);
+  }
+
+  private Value option(String key, Site lookup) {
+    Value value = lookups.apply(key, lookup);
+    options.add(value);
+    return value;
   }
 
   private Value withDefault(Value value, Code fallback) {

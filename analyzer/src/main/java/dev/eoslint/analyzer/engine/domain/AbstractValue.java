@@ -288,7 +288,7 @@ public sealed interface AbstractValue {
     boolean variableOrNull =
         flat.size() == 2
             && flat.contains(new Null())
-            && scalars.stream().anyMatch(each -> Fallbacks.isVariable(each.asValue()));
+            && scalars.stream().anyMatch(each -> Fallbacks.mayBeNull(each.asValue()));
     if (scalars.size() == flat.size() || variableOrNull) {
       ScalarType type = ScalarType.of(flat.isEmpty() ? opaque() : scalars.get(0));
       return new Scalar(

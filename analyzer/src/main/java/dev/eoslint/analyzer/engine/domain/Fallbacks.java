@@ -21,16 +21,17 @@ final class Fallbacks {
     if (!(joined instanceof Value.OneOf oneOf) || values.stream().anyMatch(Fallbacks::isMixed)) {
       return joined;
     }
+    List<Value> alternatives = oneOf.alternatives().stream().map(Fallbacks::withoutGuess).toList();
     List<Value> others =
-        oneOf.alternatives().stream()
-            .filter(each -> !isVariable(each) && !repeatsDefault(each, oneOf.alternatives()))
+        alternatives.stream()
+            .filter(each -> !isVariable(each) && !repeatsDefault(each, alternatives))
             .toList();
     if (others.size() != 1 || others.get(0).textByDefault().isEmpty()) {
       return joined;
     }
     Value result = others.get(0);
-    for (int index = oneOf.alternatives().size() - 1; index >= 0; index--) {
-      Value each = oneOf.alternatives().get(index);
+    for (int index = alternatives.size() - 1; index >= 0; index--) {
+      Value each = alternatives.get(index);
       if (each instanceof Value.External variable
           && isVariable(variable)
           && !result.variables().contains(variable.name())) {
@@ -38,6 +39,13 @@ final class Fallbacks {
       }
     }
     return result;
+  }
+
+  /** A variable that is only named like the id of an instance can be unset like any other. */
+  private static Value withoutGuess(Value value) {
+    return value instanceof Value.PerInstance part && part.guessedFrom().isPresent()
+        ? new Value.External(part.guessedFrom().get(), Optional.empty(), part.origins())
+        : value;
   }
 
   /**
@@ -63,11 +71,19 @@ final class Fallbacks {
   }
 
   /**
+   * Returns whether {@code value} stands for a lookup that can fail: of a variable, or of the
+   * host's name.
+   */
+  static boolean mayBeNull(Value value) {
+    return isVariable(value) || value instanceof Value.PerInstance;
+  }
+
+  /**
    * Returns whether {@code value} is a variable without a default that Java code reads, and so may
    * be null. A placeholder in a configuration file does not count: if it is unset, resolving it
    * fails before any fallback in the code can apply.
    */
-  static boolean isVariable(Value value) {
+  private static boolean isVariable(Value value) {
     return value instanceof Value.External external
         && external.defaultValue().isEmpty()
         && !Value.isUnseenConstant(value)

@@ -169,6 +169,20 @@ final class EntryPointRunner {
     noteExhaustion(constructor);
   }
 
+  /** Reads a static field as unseen code would, which may then do anything with its value. */
+  void readFromOutside(TypeSymbol.FieldSymbol field) {
+    start();
+    guarded(
+        field.declaration().site(),
+        field.owner().displayName() + "." + field.declaration().name(),
+        () -> {
+          Frame frame = Frame.root(field.owner(), Optional.empty(), new AbstractValue.Null());
+          ExecutionContext at = new ExecutionContext(new State(), frame, Exits.uncaught());
+          AbstractValue value = interpreter.staticFields().read(field, at);
+          interpreter.onEscape(value, at);
+        });
+  }
+
   void start() {
     interpreter.budget().refill();
     interpreter.summaries().startExecution();

@@ -172,6 +172,19 @@ public final class Interpreter {
     roots.runRemaining(methods.stream().filter(this::mayRun).toList(), beforeEach);
   }
 
+  /**
+   * Creates the clients in the static fields of {@code type} that no method has read. Their users
+   * are out of view, but their settings are not.
+   *
+   * @param beforeEach told that an execution starts
+   */
+  public void createUnreadClients(TypeSymbol type, Runnable beforeEach) {
+    for (TypeSymbol.FieldSymbol field : staticFields().unreadClients(type)) {
+      beforeEach.run();
+      roots.readFromOutside(field);
+    }
+  }
+
   /** Returns false if a framework knows that nothing calls {@code method}. */
   public boolean mayRun(MethodSymbol method) {
     return !framework().neverRuns(method);

@@ -20,8 +20,11 @@ import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Interprets reads and writes of static fields, and initializes each on first use. Constants are
@@ -35,6 +38,7 @@ final class StaticFields {
   private final Interpreter interpreter;
   private final Map<FieldSymbol, AbstractValue> constants = new HashMap<>();
   private final Deque<FieldSymbol> initialising = new ArrayDeque<>();
+  private final Set<FieldSymbol> initialised = new HashSet<>();
   private final StaticAssignments assignments = new StaticAssignments();
 
   private final StaticSettings settings;
@@ -51,6 +55,23 @@ final class StaticFields {
 
   private static boolean isOfInterface(FieldSymbol field) {
     return field.owner().isInterface();
+  }
+
+  /**
+   * Returns the static fields of {@code type} that create a client for other classes, and that no
+   * code has read so far.
+   */
+  List<FieldSymbol> unreadClients(TypeSymbol type) {
+    return type.declaration().fields().stream()
+        .filter(field -> field.initialiser().isPresent() && !field.modifiers().contains("private"))
+        .map(field -> new FieldSymbol(type, field))
+        .filter(field -> isStatic(field) && !initialised.contains(field))
+        .filter(
+            field ->
+                interpreter.relevance().isClient(field.type())
+                    || field.type().arguments().stream()
+                        .anyMatch(interpreter.relevance()::isClient))
+        .toList();
   }
 
   AbstractValue read(FieldSymbol field, ExecutionContext at) {
@@ -110,6 +131,7 @@ final class StaticFields {
   }
 
   private AbstractValue initialValue(FieldSymbol field, ExecutionContext at) {
+    initialised.add(field);
     initialising.push(field);
     try {
       return interpreter.construction().initialValue(field.declaration(), at);

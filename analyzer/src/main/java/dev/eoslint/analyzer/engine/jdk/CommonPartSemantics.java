@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.Engine;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.state.Constants;
 import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.model.CommonPart;
@@ -46,9 +47,10 @@ final class CommonPartSemantics implements LibrarySemantics {
           "decrementAndGet",
           "getAndAdd",
           "addAndGet");
-  private static final Set<String> OF_THREAD = Set.of("getName", "getId", "threadId");
+  private static final Set<String> OF_THREAD = Set.of("getName", "getId", "threadId", "toString");
   private static final Set<String> OF_CLASS =
-      Set.of("getName", "getSimpleName", "getCanonicalName");
+      Set.of("getName", "getSimpleName", "getCanonicalName", "getTypeName", "getPackageName");
+  private static final Set<String> OF_ENUM = Set.of("name", "ordinal", "toString");
 
   @Override
   public Optional<AbstractValue> call(Invocation call) {
@@ -67,11 +69,14 @@ final class CommonPartSemantics implements LibrarySemantics {
                       written, call.argumentOrOpaque(0), call.argumentOrOpaque(1), call.frame()));
     } else if (isComputedFromCommonParts(call)) {
       return part(CommonPart.COMPUTED, call);
+    } else if (OF_ENUM.contains(method)
+        && call.receiver().flatMap(Constants::givenEnum).isPresent()) {
+      return part(CommonPart.ENUM_CONSTANT, call);
     } else if (call.calls(THREAD, "currentThread")) {
       return Optional.of(AbstractValue.ofType(JavaType.library(THREAD)));
     } else if (call.isOn(THREAD) && OF_THREAD.contains(method)) {
       return part(CommonPart.THREAD, call);
-    } else if (method.equals("getClass") && call.arguments().isEmpty() && isOnOwnObject(call)) {
+    } else if (method.equals("getClass") && call.arguments().isEmpty()) {
       return Optional.of(call.derivedResult(JavaType.library(CLASS)));
     }
     return call.isOn(CLASS) && OF_CLASS.contains(method)
@@ -85,10 +90,6 @@ final class CommonPartSemantics implements LibrarySemantics {
     return LibraryMethod.DETERMINISTIC.has(onText ? STRING : call.typeName(), call.method())
         && Stream.concat(call.receiver().stream(), call.arguments().stream())
             .allMatch(operand -> Provenance.isComputedAlike(operand.asValue()));
-  }
-
-  private static boolean isOnOwnObject(Invocation call) {
-    return call.receiver().map(call.frame().self()::equals).orElse(true);
   }
 
   private static Optional<AbstractValue> onAtomicNumber(Invocation call) {

@@ -25,6 +25,10 @@ record EnvironmentSemantics(EnvironmentModel environment) implements LibrarySema
 
   private static final Map<String, Set<String>> RANDOM = ApiTables.groups("random-sources");
 
+  /** Instances start on the same day, and in containers their processes have the same number. */
+  private static final Set<String> COARSE =
+      Set.of("java.lang.ProcessHandle", "java.time.LocalDate");
+
   /** A seed or a time that they are made of decides on what they are. */
   private static final Set<String> RANDOM_OBJECTS =
       Set.of("java.util.Random", "java.util.SplittableRandom", "java.util.Date");
@@ -74,9 +78,7 @@ record EnvironmentSemantics(EnvironmentModel environment) implements LibrarySema
           invocation.method().equals("<init>")
               ? "new " + simpleName(type)
               : simpleName(type) + "." + invocation.method() + "()");
-    } else if (type.equals("java.net.InetAddress")
-        && (invocation.method().equals("getLocalHost")
-            || invocation.method().equals("getLoopbackAddress"))) {
+    } else if (invocation.calls("java.net.InetAddress", "getLocalHost")) {
       return Optional.of(
           AbstractValue.of(new Value.PerInstance("host name", List.of(invocation.site()))));
     } else if (type.equals("java.lang.System")) {
@@ -160,7 +162,10 @@ record EnvironmentSemantics(EnvironmentModel environment) implements LibrarySema
   }
 
   private static Optional<AbstractValue> random(Invocation invocation, String evidence) {
-    return Optional.of(AbstractValue.of(new Value.Random(evidence, List.of(invocation.site()))));
+    return Optional.of(
+        AbstractValue.of(
+            new Value.Random(
+                evidence, List.of(invocation.site()), COARSE.contains(invocation.typeName()))));
   }
 
   private static String simpleName(String type) {

@@ -3,6 +3,8 @@ package dev.eoslint.analyzer.engine.state;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Scalars;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
+import dev.eoslint.analyzer.ir.TypeDeclaration;
+import dev.eoslint.analyzer.model.CommonPart;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.Optional;
@@ -33,13 +35,32 @@ public final class Constants {
   public static AbstractValue printed(AbstractValue value, State state) {
     return state
         .object(value, Instance.class)
-        .filter(
-            instance ->
-                instance.type().lineage().stream()
-                    .flatMap(type -> type.declaration().methods().stream())
-                    .noneMatch(method -> method.name().equals("toString")))
+        .filter(instance -> printsName(instance.type()))
         .flatMap(Instance::constant)
+        .or(
+            () ->
+                givenEnum(value)
+                    .filter(Constants::printsName)
+                    .map(any -> AbstractValue.of(CommonPart.ENUM_CONSTANT.value())))
         .orElse(value);
+  }
+
+  /**
+   * Returns the enum of an unknown constant that a caller passes. One that a call such as {@code
+   * valueOf} has picked, or that comes from a record, may differ between instances.
+   */
+  public static Optional<TypeSymbol> givenEnum(AbstractValue value) {
+    return value
+        .typeIfOpaque()
+        .filter(any -> value.lostAt().isEmpty() && value.sources().isEmpty())
+        .flatMap(JavaType::symbol)
+        .filter(type -> type.declaration().kind() == TypeDeclaration.Kind.ENUM);
+  }
+
+  private static boolean printsName(TypeSymbol type) {
+    return type.lineage().stream()
+        .flatMap(each -> each.declaration().methods().stream())
+        .noneMatch(method -> method.name().equals("toString"));
   }
 
   /** Returns an unknown value in place of constants, and anything else as it is. */

@@ -1,6 +1,8 @@
 package dev.eoslint.analyzer.lint.account;
 
+import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.ClientConfig;
+import dev.eoslint.analyzer.model.Deployment;
 import dev.eoslint.analyzer.model.Environments;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.MainSetting;
@@ -9,10 +11,10 @@ import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.Provenance;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionalIdentity;
-import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.rule.Finding;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -45,24 +47,21 @@ record IdItems(KafkaApplication application, MainFindings findings) {
     } else if (producer.framework().takesCheckpoints()) {
       return Stream.of(
           Items.IDS.notApplicable(site, "The workers of a job share its prefix by design."));
-    } else if (Provenance.differs(id.value())) {
-      return uniqueParts(id.value())
-          .limit(1)
-          .map(
-              part ->
-                  Items.IDS.passed(
-                      site,
-                      PassGrounds.OfId.UNIQUE_PART,
-                      "The id differs between instances, since it includes %s.".formatted(part)));
-    } else if (!Provenance.isSameInEveryInstance(id, producer.module(), application)) {
+    } else if (UnknownIds.isJudgedPerProfile(id, producer)) {
       return Stream.empty();
+    } else if (UnknownIds.includes(id, producer, application)) {
+      // UndecidedSettings names the expression at which the value is lost, unless that is in a jar.
+      return Stream.of(Items.IDS.notChecked(UnknownIds.gap(id)))
+          .filter(any -> site.library().isPresent());
+    } else if (Provenance.differs(id.value())) {
+      return Stream.of(new UniqueParts(id).item());
     }
     return Stream.of(
         Environments.holdsInProduction(producer, id)
             ? Items.IDS.notChecked(
                 site,
                 "The transactional id is not seen to differ between instances.",
-                Items.NAME_FILE)
+                UnknownIds.ADD_UNIQUE_PART)
             : Items.IDS.setAside(
                 site,
                 "This constant id is taken for development, since another profile replaces it."));
@@ -84,8 +83,7 @@ record IdItems(KafkaApplication application, MainFindings findings) {
           : Items.IDS.notChecked(
               info.site(), reason + ", and no other has an id.", Items.NAME_FILE);
     }
-    return application.deployments().stream()
-            .anyMatch(each -> each.exact() && each.module().equals(Optional.of(producer.module())))
+    return runsAlone(producer.module())
         ? Items.IDS.passed(
             info.site(),
             PassGrounds.OfId.SINGLE_INSTANCE,
@@ -93,16 +91,22 @@ record IdItems(KafkaApplication application, MainFindings findings) {
         : MainFindings.undecided(info, Items.IDS);
   }
 
-  static Stream<String> uniqueParts(Value value) {
-    if (value instanceof Value.Composite composite) {
-      return composite.parts().stream().flatMap(IdItems::uniqueParts);
-    } else if (value instanceof Value.OneOf choice) {
-      return choice.alternatives().stream().flatMap(IdItems::uniqueParts);
-    } else if (value instanceof Value.External variable) {
-      return variable.defaultValue().stream().flatMap(IdItems::uniqueParts);
-    } else if (value instanceof Value.PerInstance part) {
-      return Stream.of(part.evidence());
-    }
-    return value instanceof Value.Random part ? Stream.of(part.evidence()) : Stream.empty();
+  /**
+   * Returns whether production runs one instance of {@code module}, and stops it before the next.
+   * Two services of one Compose file run side by side, however each is updated.
+   */
+  private boolean runsAlone(ApplicationModule module) {
+    List<Deployment> all =
+        application.deployments().stream()
+            .filter(each -> each.module().equals(Optional.of(module)))
+            .toList();
+    return all.stream().anyMatch(Deployment::exact)
+        && all.stream()
+            .collect(
+                Collectors.groupingBy(
+                    each -> each.site().file(), Collectors.summingInt(Deployment::instances)))
+            .values()
+            .stream()
+            .allMatch(instances -> instances <= 1);
   }
 }

@@ -103,7 +103,9 @@ public record UndecidedSettings(
               CoverageGap plain = UnknownIds.gap(identity);
               return gap(
                   identity.prefix() ? "The transaction id prefix" : "The " + ID,
-                  LostSetting.ofValue(identity.value(), identity.site()),
+                  LostSetting.ofValue(
+                      identity.value(),
+                      identity.site().isInCode() ? identity.assignment() : identity.site()),
                   identity.site(),
                   plain.remedy())
                   .map(

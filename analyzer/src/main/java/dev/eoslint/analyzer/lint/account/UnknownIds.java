@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.lint.account;
 
 import dev.eoslint.analyzer.model.CoverageGap;
+import dev.eoslint.analyzer.model.Environments;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.Provenance;
@@ -11,6 +12,8 @@ import java.util.stream.Stream;
 
 /** The transactional ids of which the sources do not show whether they differ between instances. */
 public final class UnknownIds {
+  static final String ADD_UNIQUE_PART =
+      "Add a part that is unique to each instance, such as the variable HOSTNAME with a random default.";
 
   private UnknownIds() {}
 
@@ -21,38 +24,62 @@ public final class UnknownIds {
 
   static Stream<TransactionalIdentity> in(KafkaApplication application) {
     return application.producers().stream()
-        // The workers of a Flink job share their prefix by design.
-        .filter(producer -> !producer.framework().takesCheckpoints())
         .flatMap(
             producer ->
-                producer.identities().stream()
-                    .filter(identity -> isOpen(identity, producer))
-                    .filter(
-                        identity ->
-                            !Provenance.isSameInEveryInstance(
-                                identity, producer.module(), application)));
+                producer.identities().stream().filter(id -> includes(id, producer, application)));
   }
 
-  private static boolean isOpen(TransactionalIdentity identity, Producer producer) {
+  /**
+   * Returns whether {@code identity} is such an id. The workers of a Flink job share theirs by
+   * design.
+   */
+  static boolean includes(
+      TransactionalIdentity identity, Producer producer, KafkaApplication application) {
     Value value = identity.value();
-    // The profiles that set an injected property each have an identity of their own.
-    boolean judgedPerProfile = value instanceof Value.OneOf && producer.identities().size() > 1;
-    return value.text().isEmpty()
+    return !producer.framework().takesCheckpoints()
+        && value.text().isEmpty()
         && !identity.keepsDefaults()
         && !Provenance.differs(value)
-        && !judgedPerProfile;
+        && !isJudgedPerProfile(identity, producer)
+        && !Provenance.isSameInEveryInstance(identity, producer.module(), application);
+  }
+
+  /**
+   * Returns whether {@code identity} is an injected property, and each profile that sets it has an
+   * identity of its own. A profile that lacks the property matters only if no other is for
+   * production.
+   */
+  static boolean isJudgedPerProfile(TransactionalIdentity identity, Producer producer) {
+    List<TransactionalIdentity> others =
+        producer.identities().stream()
+            .filter(other -> !(other.value() instanceof Value.OneOf))
+            .toList();
+    return identity.value() instanceof Value.OneOf choice
+        && choice.alternatives().stream()
+            .allMatch(
+                each ->
+                    others.stream()
+                        .anyMatch(
+                            other ->
+                                other.value().sameMeaning(each)
+                                    || (each instanceof Value.External
+                                        && Environments.holdsInProduction(producer, other))));
   }
 
   static CoverageGap gap(TransactionalIdentity identity) {
-    List<String> variables = identity.value().variables();
     String subject = identity.prefix() ? "transaction id prefix" : "transactional.id";
     return new CoverageGap(
         identity.site(),
         CoverageGap.Kind.UNKNOWN_SETTING,
         "The value of the %s is not known, so instances may share it.".formatted(subject),
-        variables.isEmpty()
-            ? "Add a part that is unique to each instance, such as the variable HOSTNAME with a random default."
-            : "Set %s from the pod name in a deployment file, or add the variable HOSTNAME to the id."
-                .formatted(String.join(" or ", variables)));
+        stepFor(identity.value().variables()));
+  }
+
+  /** Returns what makes an id with these variables unique. */
+  static String stepFor(List<String> variables) {
+    return variables.isEmpty()
+        ? ADD_UNIQUE_PART
+        : "Set %s from the pod name in a deployment file, or add the variable HOSTNAME to the id."
+            .formatted(String.join(" or ", variables));
   }
 }

@@ -38,7 +38,12 @@ public record PrefixSemantics(ProducerFactories factories, FactCollector facts)
   @Override
   public void observe(Invocation call) {
     switch (call.method()) {
-      case SETTER -> setPrefix(call);
+      case SETTER -> {
+        // With null, a template or a manager keeps the prefix of its factory.
+        if (!(call.argumentOrOpaque(0) instanceof AbstractValue.Null)) {
+          setPrefix(call);
+        }
+      }
       case "setProducerPerConsumerPartition" ->
           usage(call)
               .ifPresent(
