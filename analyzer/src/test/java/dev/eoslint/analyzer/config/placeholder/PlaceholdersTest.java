@@ -73,7 +73,11 @@ final class PlaceholdersTest {
             Value.concatenation(
                 List.of(
                     Value.known("orders-", SITE),
-                    new Value.PerInstance("environment variable POD_NAME", List.of(SITE)),
+                    new Value.PerInstance(
+                        "environment variable POD_NAME",
+                        false,
+                        List.of(SITE),
+                        Optional.of("POD_NAME")),
                     Value.known("-tx", SITE))));
   }
 
@@ -97,7 +101,9 @@ final class PlaceholdersTest {
       })
   void namesThatTellInstancesApartArePerInstance(String text) {
     assertThat(Placeholders.parse(text, SITE))
-        .isEqualTo(new Value.PerInstance("environment variable POD_NAME", List.of(SITE)));
+        .isEqualTo(
+            new Value.PerInstance(
+                "environment variable POD_NAME", false, List.of(SITE), Optional.of("POD_NAME")));
   }
 
   @Test
