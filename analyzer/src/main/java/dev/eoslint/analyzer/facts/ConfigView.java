@@ -68,13 +68,15 @@ public final class ConfigView {
   /** Returns the settings of {@code map} in the order in which they were written. */
   public static List<Setting> settings(ConfigMap map) {
     List<Setting> settings = new ArrayList<>();
-    map.entries().forEach((key, entry) -> settings.add(setting(key, entry)));
+    map.entries().keySet().forEach(key -> setting(map, key).ifPresent(settings::add));
     return settings;
   }
 
-  /** Returns the setting of {@code key} in {@code map}. */
+  /** Returns the setting of {@code key} in {@code map}. The default of a library is none. */
   public static Optional<Setting> setting(ConfigMap map, String key) {
-    return Optional.ofNullable(map.entries().get(key)).map(entry -> setting(key, entry));
+    return Optional.ofNullable(map.entries().get(key))
+        .filter(entry -> !entry.isOnlyPreset())
+        .map(entry -> setting(key, entry));
   }
 
   /** Returns the setting that an entry of a client's own property file is. */

@@ -45,7 +45,13 @@ record MapLookups(ConfigMap map, Invocation call) {
               : entry.get().conditional();
       return doubted(
           conditional || hidden
-              ? AbstractValue.join(value, fallback.orElseGet(AbstractValue::opaque))
+              ? AbstractValue.join(
+                  value,
+                  entry
+                      .filter(Entry::isPreset)
+                      .flatMap(Entry::preset)
+                      .or(() -> fallback)
+                      .orElseGet(AbstractValue::opaque))
               : value,
           conditional && !map.complete());
     }
@@ -94,7 +100,9 @@ record MapLookups(ConfigMap map, Invocation call) {
     boolean there =
         asked.stream()
             .anyMatch(
-                entry -> !entry.conditional() && entry.value() instanceof AbstractValue.Scalar);
+                entry ->
+                    entry.isPreset()
+                        || (!entry.conditional() && entry.value() instanceof AbstractValue.Scalar));
     // An empty map may be a buffer, and a file of the tree only an example.
     boolean absent =
         asked.isEmpty()

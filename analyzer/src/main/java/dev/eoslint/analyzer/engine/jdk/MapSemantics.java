@@ -277,7 +277,7 @@ final class MapSemantics implements LibrarySemantics {
     Optional<Entry> present =
         MapKeys.name(key, invocation.state()).map(map.withoutDefaults().entries()::get);
     if (present.isPresent()
-        && !present.get().conditional()
+        && (!present.get().conditional() || present.get().isPreset())
         && !present.get().value().alternatives().contains(new AbstractValue.Null())) {
       return map;
     }

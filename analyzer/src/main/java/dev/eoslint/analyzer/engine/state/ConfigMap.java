@@ -88,12 +88,13 @@ public record ConfigMap(
     changed.replaceAll(
         (key, entry) ->
             new Entry(
-                change.apply(entry.value()),
+                entry.isOnlyPreset() ? entry.value() : change.apply(entry.value()),
                 entry.site(),
                 entry.spelling(),
                 entry.conditional(),
                 entry.overridable(),
-                entry.inherited()));
+                entry.inherited(),
+                entry.preset()));
     return new ConfigMap(
         changed, complete, others.stream().map(change).toList(), beginning, unseen);
   }
@@ -238,9 +239,8 @@ public record ConfigMap(
         new LinkedHashMap<>(other.complete ? entries : overwritten().entries);
     other.entries.forEach(
         (key, entry) -> {
-          Optional<Entry> before =
-              Optional.ofNullable(changed.remove(key)).filter(any -> entry.conditional);
-          changed.put(key, before.map(known -> known.or(entry)).orElse(entry));
+          Entry before = changed.remove(key);
+          changed.put(key, before == null ? entry : entry.over(before));
         });
     return new ConfigMap(
         changed, complete && other.complete, allOthers(other), beginning, unseenWith(other));
@@ -288,6 +288,7 @@ public record ConfigMap(
    * @param conditional whether it is there on some paths only
    * @param overridable whether it is conditional only because something unseen was put after it
    * @param inherited whether it is only among the defaults of {@code Properties}
+   * @param preset what the library that has built the map puts wherever nobody sets the key
    */
   public record Entry(
       AbstractValue value,
@@ -295,11 +296,22 @@ public record ConfigMap(
       String spelling,
       boolean conditional,
       boolean overridable,
-      boolean inherited) {
+      boolean inherited,
+      Optional<AbstractValue> preset) {
+    /** Returns the entry that a library puts for a key which nobody sets. */
+    public static Entry ofPreset(String key, AbstractValue value, Site site) {
+      return new Entry(value, site, key, false, false, false, Optional.of(value));
+    }
+
+    /** Returns whether it holds nothing but the default of a library, and so is no setting. */
+    public boolean isOnlyPreset() {
+      return preset.filter(value::equals).isPresent();
+    }
+
     /** Creates an entry of the map itself. */
     public Entry(
         AbstractValue value, Site site, String spelling, boolean conditional, boolean overridable) {
-      this(value, site, spelling, conditional, overridable, false);
+      this(value, site, spelling, conditional, overridable, false, Optional.empty());
     }
 
     /** Creates an entry over which nothing unseen was put. */
@@ -308,7 +320,7 @@ public record ConfigMap(
     }
 
     private Entry asInherited(boolean fromDefaults) {
-      return new Entry(value, site, spelling, conditional, overridable, fromDefaults);
+      return new Entry(value, site, spelling, conditional, overridable, fromDefaults, preset);
     }
 
     /** Returns whether only something unseen can have replaced it. */
@@ -317,7 +329,7 @@ public record ConfigMap(
     }
 
     Entry asOverridable() {
-      return conditional ? this : new Entry(value, site, spelling, true, true, inherited);
+      return conditional ? this : new Entry(value, site, spelling, true, true, inherited, preset);
     }
 
     Entry withUnknownValue() {
@@ -325,11 +337,47 @@ public record ConfigMap(
     }
 
     Entry asConditional() {
-      return isPutOnAllPaths() ? new Entry(value, site, spelling, true, false, inherited) : this;
+      return isPutOnAllPaths() || preset.isPresent()
+          ? new Entry(value, site, spelling, true, false, inherited, preset.filter(value::equals))
+          : this;
+    }
+
+    /** Returns whether the map has its key on all paths, if only with the library's default. */
+    public boolean isPreset() {
+      return preset.isPresent() && (isPutOnAllPaths() || !isOnlyPreset());
+    }
+
+    /**
+     * Returns what is left when it is put over {@code before}. A default that displaces a setting
+     * becomes one, so that findings name the place.
+     */
+    private Entry over(Entry before) {
+      if (!isPreset()) {
+        return conditional ? before.or(this) : this;
+      }
+      return isOnlyPreset() && !before.isOnlyPreset()
+          ? new Entry(value, site, spelling, conditional, overridable)
+          : this;
+    }
+
+    private boolean hasKey() {
+      return isPreset() || isPutOnAllPaths();
     }
 
     Entry or(Entry other) {
-      if (inherited != other.inherited) {
+      if (isOnlyPreset() != other.isOnlyPreset()) {
+        Entry set = isOnlyPreset() ? other : this;
+        Entry unset = isOnlyPreset() ? this : other;
+
+        return new Entry(
+            set.value,
+            set.site,
+            set.spelling,
+            true,
+            false,
+            set.inherited,
+            unset.preset.filter(any -> hasKey() && other.hasKey()));
+      } else if (inherited != other.inherited) {
         return new Entry(AbstractValue.join(value, other.value), site, spelling, true);
       }
       return equals(other)
@@ -340,7 +388,10 @@ public record ConfigMap(
               spelling,
               conditional || other.conditional,
               (conditional || other.conditional) && isPutOnAllPaths() && other.isPutOnAllPaths(),
-              inherited);
+              inherited,
+              preset
+                  .or(other::preset)
+                  .filter(any -> isOnlyPreset() || (hasKey() && other.hasKey())));
     }
   }
 }

@@ -92,7 +92,7 @@ final class Application {
     return files;
   }
 
-  private static String pom(String name) {
+  static String pom(String name) {
     return """
         <project xmlns="http://maven.apache.org/POM/4.0.0">
           <modelVersion>4.0.0</modelVersion>

@@ -133,6 +133,7 @@ public final class BootPropertiesSemantics implements LibrarySemantics {
           case "buildConsumerProperties" -> BootSettings.consumers(environment);
           case "buildProducerProperties" -> BootSettings.producerProperties(environment);
           case "buildStreamsProperties" -> BootSettings.streams(environment);
+          case "buildAdminProperties" -> BootSettings.admins(environment);
           default -> List.of();
         };
     if (configs.isEmpty()) {
@@ -142,7 +143,7 @@ public final class BootPropertiesSemantics implements LibrarySemantics {
     String prefix = groupOf(holder, invocation);
     String group = groupOnly ? prefix : prefix + "." + role.name().toLowerCase(Locale.ROOT);
     ConfigMap map =
-        ProfileMaps.of(
+        ProfileMaps.builtByBoot(
             ownPrefix(invocation).isPresent()
                 ? BootSettings.under(prefix, group, role, environment)
                 : configs,

@@ -118,6 +118,23 @@ public final class BootSettings {
         .toList();
   }
 
+  /** Returns what {@code buildAdminProperties} holds, once for each profile. */
+  static List<ClientConfig> admins(SpringEnvironment environment) {
+    return environment.views().stream()
+        .map(
+            view ->
+                new ClientConfig(
+                    ClientRole.ADMIN,
+                    withCommonServers(
+                        settings(view, "spring.kafka.admin", Map.of(), List.of()), view),
+                    List.of(),
+                    List.of(),
+                    isComplete(view, environment),
+                    view.profile(),
+                    Optional.empty()))
+        .toList();
+  }
+
   private static List<Setting> withCommonServers(List<Setting> own, SpringProperties view) {
     List<Setting> settings = new ArrayList<>();
     view.find(SERVERS)

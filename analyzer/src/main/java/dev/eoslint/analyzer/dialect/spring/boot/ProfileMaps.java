@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.engine.state.ConfigMap;
 import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.kafka.ClientRole;
 import dev.eoslint.analyzer.model.ClientConfig;
+import dev.eoslint.analyzer.model.FrameworkDefault;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
@@ -13,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -27,8 +29,23 @@ public final class ProfileMaps {
 
   /** Returns the map that holds in any of {@code configs} and is built at {@code site}. */
   public static ConfigMap of(List<ClientConfig> configs, Site site) {
+    return of(configs, site, config -> config.naming().isPresent() || isFromBoot(config));
+  }
+
+  /** Returns the same for a map that Boot builds, which holds its defaults. */
+  static ConfigMap builtByBoot(List<ClientConfig> configs, Site site) {
+    return of(configs, site, config -> true);
+  }
+
+  private static ConfigMap of(
+      List<ClientConfig> configs, Site site, Predicate<ClientConfig> hasDefaults) {
     ConfigMap map =
-        join(configs.stream().map(config -> map(config.settings(), config.complete())).toList())
+        join(configs.stream()
+                .map(
+                    config ->
+                        (hasDefaults.test(config) ? defaultsOf(config, site) : ConfigMap.empty())
+                            .withAll(map(config.settings(), config.complete())))
+                .toList())
             .beginningAt(site);
     // Boot always writes the servers, by default localhost.
     return map.entries().containsKey(SERVERS)
@@ -36,6 +53,31 @@ public final class ProfileMaps {
         : map.with(
             SERVERS,
             new ConfigMap.Entry(AbstractValue.opaque(), site, BootSettings.SERVERS, false));
+  }
+
+  /** Returns what {@code KafkaProperties} puts for the keys that {@code config} lacks. */
+  private static ConfigMap defaultsOf(ClientConfig config, Site site) {
+    FrameworkDefault isolation = BootSettings.BOOT_ISOLATION;
+    // The properties that choose the classes are not followed.
+    List<ConfigMap.Entry> presets =
+        switch (config.role()) {
+          case CONSUMER ->
+              List.of(
+                  ConfigMap.Entry.ofPreset(
+                      isolation.key(), AbstractValue.known(isolation.value(), site), site),
+                  ConfigMap.Entry.ofPreset("key.deserializer", AbstractValue.opaque(), site),
+                  ConfigMap.Entry.ofPreset("value.deserializer", AbstractValue.opaque(), site));
+          case PRODUCER ->
+              List.of(
+                  ConfigMap.Entry.ofPreset("key.serializer", AbstractValue.opaque(), site),
+                  ConfigMap.Entry.ofPreset("value.serializer", AbstractValue.opaque(), site));
+          case STREAMS, ADMIN -> List.of();
+        };
+    ConfigMap map = ConfigMap.empty();
+    for (ConfigMap.Entry preset : presets) {
+      map = config.mentions(preset.spelling()) ? map : map.with(preset.spelling(), preset);
+    }
+    return map;
   }
 
   static ConfigMap map(List<Setting> settings, boolean complete) {
