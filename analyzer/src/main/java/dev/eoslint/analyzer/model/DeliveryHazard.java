@@ -516,6 +516,7 @@ public sealed interface DeliveryHazard {
    * @param entry the container factory or entry point that opens no transaction
    * @param fix one sentence: how the framework opens one there
    * @param doubt one sentence on code that was not followed and may open a transaction
+   * @param unreadSettings whether settings that were not read may allow such a send
    */
   record SendWithoutTransaction(
       Site site,
@@ -523,8 +524,21 @@ public sealed interface DeliveryHazard {
       String fix,
       List<CallStep> path,
       Explanation explanation,
-      @Internal Optional<String> doubt)
+      @Internal Optional<String> doubt,
+      @Internal boolean unreadSettings)
       implements DeliveryHazard {
+    /** Creates a hazard of an application whose settings were all read. */
+    @Internal
+    public SendWithoutTransaction(
+        Site site,
+        Site entry,
+        String fix,
+        List<CallStep> path,
+        Explanation explanation,
+        Optional<String> doubt) {
+      this(site, entry, fix, path, explanation, doubt, false);
+    }
+
     /** Creates a hazard that nothing puts in doubt. */
     public SendWithoutTransaction(
         Site site, Site entry, String fix, List<CallStep> path, Explanation explanation) {

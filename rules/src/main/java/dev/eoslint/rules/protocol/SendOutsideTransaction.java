@@ -33,7 +33,8 @@ import java.util.stream.Stream;
     title = "Send outside a transaction",
     since = "0.1.0",
     severity = Severity.ERROR,
-    warningIf = "a framework's send runs on another thread than its transaction",
+    warningIf =
+        "a framework's send runs on another thread than its transaction, or settings that were not read may allow it",
     infoIf = "such a send goes to a topic that is named for logs, metrics or traces",
     evidence = EvidenceClass.UNPROVEN,
     confidence = Confidence.HIGH,
@@ -108,6 +109,14 @@ public final class SendOutsideTransaction implements Rule {
             .at(send)
             .withRelated(send.entry(), "opens no transaction")
             .withPath(send.path());
-    return HazardText.provenUnless(send.doubt(), problem);
+    return HazardText.provenUnless(
+        send.doubt(),
+        send.unreadSettings()
+            ? problem
+                .withSeverity(Severity.WARNING)
+                .withWhy(
+                    problem.why()
+                        + " It assumes that no setting outside the sources sets allow-non-transactional.")
+            : problem);
   }
 }

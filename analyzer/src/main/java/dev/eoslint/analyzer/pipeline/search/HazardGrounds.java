@@ -35,6 +35,7 @@ public record HazardGrounds(List<DeliveryHazard> all) {
 
     } else if (hazard instanceof DeliveryHazard.SendWithoutTransaction send
         && send.doubt().isEmpty()
+        && !send.unreadSettings()
         && step.isAt(site, send.path())) {
       return neverWorks(
           site, "The producer is transactional but no transaction is open, so the send throws.");

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.spring.factory;
 
+import dev.eoslint.analyzer.config.spring.SpringEnvironment;
 import dev.eoslint.analyzer.config.spring.SpringProperties;
 import dev.eoslint.analyzer.config.spring.SpringProperty;
 import dev.eoslint.analyzer.dialect.inject.Execution;
@@ -264,12 +265,13 @@ public final class TransactionRequirements implements CallObserver {
   }
 
   private boolean isRejected(Use send) {
+    SpringEnvironment environment = module.configurations().springEnvironment();
     Frame frame = send.frame();
     return frame.detachments() == 0
         && !frame.isStartup()
         && Transactions.around(frame).isNone()
         && factories.isTransactional(send.factory())
-        && module.configurations().springEnvironment().complete()
+        && (environment.complete() || environment.isLaunched())
         && views()
             .flatMap(view -> view.find("spring.kafka.template.allow-non-transactional").stream())
             .allMatch(allowed -> allowed.value().text().equals(Optional.of("false")))
@@ -299,6 +301,7 @@ public final class TransactionRequirements implements CallObserver {
                 () ->
                     Optional.of("This assumes that the conditions of the producer factory hold.")
                         .filter(any -> isConditional(send.factory())));
+    boolean unreadSettings = !module.configurations().springEnvironment().complete();
     Optional<PipelineFact> listener = module.facts().processing(send.frame());
     if (listener.isPresent()) {
       ContainerFacts containers = module.facts().containers();
@@ -317,7 +320,8 @@ public final class TransactionRequirements implements CallObserver {
                       container.fix() + ".",
                       path,
                       Explanation.NONE,
-                      doubt));
+                      doubt,
+                      unreadSettings));
     }
     return send.frame().entered().stream()
         .limit(1)
@@ -332,7 +336,8 @@ public final class TransactionRequirements implements CallObserver {
                         + " called through its proxy.",
                     path,
                     Explanation.NONE,
-                    doubt));
+                    doubt,
+                    unreadSettings));
   }
 
   /** Returns what shows that Spring itself calls {@code method}. */
