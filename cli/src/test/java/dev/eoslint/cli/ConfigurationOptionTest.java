@@ -80,8 +80,9 @@ final class ConfigurationOptionTest {
     project.write("ops/prod.yml", WRONG.replace("true", "false"));
     project.git("init", "-q");
     project.commit();
-    project.write("ops/prod.yml", WRONG);
+    project.write("ops/prod.yml", WRONG.replace("true", "false # Reworded."));
     assertThat(project.findings(GATE, "--changed-since=HEAD", OPTION)).isEmpty();
+    project.write("ops/prod.yml", WRONG);
     assertThat(project.findings(GATE, "--changed-since=HEAD", OPTION.replace("../", "")))
         .containsExactly("ops/prod.yml" + AUTO_COMMITS);
   }

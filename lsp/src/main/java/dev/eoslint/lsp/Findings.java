@@ -68,7 +68,8 @@ record Findings(ProjectScope scope, List<Marker> restored, List<Analysis> passes
   /** Returns whether a path is a file that the last pass read, or a folder with one. */
   boolean wasRead(Path path) {
     return newest().stream()
-        .flatMap(analysis -> analysis.result().sources().files().stream())
+        .map(analysis -> analysis.result().sources())
+        .flatMap(tree -> Stream.concat(tree.files().stream(), tree.otherTexts().stream()))
         .anyMatch(file -> file.location().startsWith(path));
   }
 }

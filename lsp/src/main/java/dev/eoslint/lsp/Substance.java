@@ -49,7 +49,17 @@ final class Substance {
       case JAVA -> ofJava(text);
       case YAML -> ofLines(text, () -> ConfigReaders.yaml().read(text));
       case PROPERTIES -> ofLines(text, () -> ConfigReaders.springProperties().read(text));
-      case JSON, XML, MESSAGE_SCHEMA, HOCON, DOTENV, SHELL, SQL, LUA, GRADLE, OTHER_JVM_SOURCE ->
+      case JSON,
+          XML,
+          MESSAGE_SCHEMA,
+          HOCON,
+          DOTENV,
+          SHELL,
+          SQL,
+          LUA,
+          GRADLE,
+          OTHER_JVM_SOURCE,
+          OTHER_TEXT ->
           whole(text);
     };
   }

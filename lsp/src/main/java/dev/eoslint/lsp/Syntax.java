@@ -40,7 +40,16 @@ final class Syntax {
       case YAML -> ConfigReaders.yaml().read(text).notices();
       case JSON -> ConfigReaders.json().read(text).notices();
       case XML -> xmlNotices(text);
-      case PROPERTIES, HOCON, MESSAGE_SCHEMA, DOTENV, SHELL, SQL, LUA, GRADLE, OTHER_JVM_SOURCE ->
+      case PROPERTIES,
+          HOCON,
+          MESSAGE_SCHEMA,
+          DOTENV,
+          SHELL,
+          SQL,
+          LUA,
+          GRADLE,
+          OTHER_JVM_SOURCE,
+          OTHER_TEXT ->
           List.of();
     };
   }

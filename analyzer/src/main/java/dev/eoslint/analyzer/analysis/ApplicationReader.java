@@ -164,7 +164,7 @@ public final class ApplicationReader {
             module -> launches(moduleFiles.treeOf(List.of(module)), dialects, notices));
     KafkaApplication application = models.linked(models.all());
     UntiedConfiguration untied =
-        new UntiedConfiguration(workspace, deployments, application, sources.files());
+        new UntiedConfiguration(workspace, deployments, application, sources);
 
     notices.addAll(sources.notices());
     notices.addAll(stated.notes());

@@ -9,5 +9,14 @@ import java.util.Set;
  * A place that may set a main setting in a way that is not understood.
  *
  * @param modules those that it may be meant for
+ * @param onlyInTransactions whether it is of no account unless one of them is transactional
+ * @param reason a sentence on what is not known
+ * @param step a sentence on what settles it
  */
-public record UnattachedSetting(MainSetting setting, Site site, Set<ApplicationModule> modules) {}
+public record UnattachedSetting(
+    MainSetting setting,
+    Site site,
+    Set<ApplicationModule> modules,
+    boolean onlyInTransactions,
+    String reason,
+    String step) {}

@@ -9,111 +9,121 @@ import dev.eoslint.analyzer.config.spring.ProfileActivation;
 import dev.eoslint.analyzer.config.spring.SpringEnvironment;
 import dev.eoslint.analyzer.infra.deployment.Deployments;
 import dev.eoslint.analyzer.infra.deployment.Environment;
+import dev.eoslint.analyzer.infra.deployment.StatedFile;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.AssumedSettings;
+import dev.eoslint.analyzer.model.Candidate.Doubt;
 import dev.eoslint.analyzer.model.Client;
+import dev.eoslint.analyzer.model.Consumer;
 import dev.eoslint.analyzer.model.CoverageGap;
-import dev.eoslint.analyzer.model.Environments;
 import dev.eoslint.analyzer.model.IgnoredSetting;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.MainSetting;
 import dev.eoslint.analyzer.model.Producer;
+import dev.eoslint.analyzer.model.Provenance;
+import dev.eoslint.analyzer.model.SettingResolver;
 import dev.eoslint.analyzer.model.Site;
-import dev.eoslint.analyzer.project.Modules;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceText;
+import dev.eoslint.analyzer.source.SourceTree;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Finds the files and scripts that name one of the three settings, and reach no application. The
+ * Finds the files of any kind that may set one of the three settings, and reach no application. The
  * reader of Dockerfiles has its own gaps.
  */
 final class UntiedConfiguration {
-  private static final Set<FileKind> KINDS =
-      Set.of(
-          FileKind.PROPERTIES,
-          FileKind.YAML,
-          FileKind.JSON,
-          FileKind.HOCON,
-          FileKind.DOTENV,
-          FileKind.SHELL);
-
-  private static final Pattern OWN_SETTINGS = Pattern.compile("\\.?eoslint\\.ya?ml");
+  private static final Pattern OWN_SETTINGS = Pattern.compile("\\.?eoslint[.-].*");
 
   private final Workspace workspace;
   private final Deployments deployments;
   private final KafkaApplication application;
   private final Map<String, Set<MainSetting>> tied = new HashMap<>();
-  private final Map<SourceFile, List<Site>> mentions = new LinkedHashMap<>();
+  private final FileAudience audience;
+  private final OutsideValues values;
+  private final Set<String> withKeys = new HashSet<>();
+  private final Map<SourceFile, List<UnattachedSetting>> open = new LinkedHashMap<>();
+  private final List<UnattachedSetting> servers;
 
   UntiedConfiguration(
       Workspace workspace,
       Deployments deployments,
       KafkaApplication application,
-      List<SourceFile> files) {
+      SourceTree sources) {
     this.workspace = workspace;
     this.deployments = deployments;
     this.application = application;
+    this.audience =
+        new FileAudience(
+            workspace,
+            deployments,
+            application.clients().stream().map(Client::module).collect(Collectors.toSet()));
+    this.values =
+        new OutsideValues(
+            workspace.configuration(),
+            new FeedingNames(application, workspace.configuration()).all());
     findTied();
-    files.stream().filter(this::isCandidate).forEach(file -> mentions.put(file, mentionsIn(file)));
-    mentions.values().removeIf(List::isEmpty);
+    values.candidatesIn(sources, this::isCandidate).stream()
+        .filter(audience::mayBeForProduction)
+        .forEach(this::search);
+    this.servers =
+        new UnseenServers(workspace, deployments, application)
+            .except(
+                open.values().stream()
+                    .flatMap(List::stream)
+                    .filter(each -> each.setting() == MainSetting.TRANSACTIONAL_ID)
+                    .flatMap(each -> each.modules().stream())
+                    .collect(Collectors.toSet()));
   }
 
   List<CoverageGap> gapsIn(List<SourceFile> reported) {
     Stream<CoverageGap> ofFiles =
-        reported.stream()
-            .filter(mentions::containsKey)
-            .flatMap(this::placesOfGaps)
-            .map(
-                site ->
-                    new CoverageGap(
-                        site,
-                        CoverageGap.Kind.UNKNOWN_SETTING,
-                        "The Kafka settings in this file were not checked: no client is seen to get them.",
-                        "If production uses them, name the file, or its part as FILE#KEY, under 'configuration' in the settings."));
-    Stream<CoverageGap> ofOverlays =
+        Stream.concat(
+                reported.stream().filter(open::containsKey),
+                open.keySet().stream().filter(file -> file.kind() == FileKind.OTHER_TEXT))
+            .flatMap(
+                file ->
+                    open.getOrDefault(file, List.of()).stream()
+                        .limit(1)
+                        .flatMap(first -> gapsOf(file, first)));
+    Stream<UnattachedSetting> ofOverlays =
         unrendered()
-            .map(UnattachedSetting::site)
             .filter(
-                site ->
+                each ->
                     deployments.gaps().stream()
-                        .noneMatch(gap -> gap.site().file().equals(site.file())))
-            .distinct()
-            .map(
-                site ->
-                    new CoverageGap(
-                        site,
-                        CoverageGap.Kind.UNKNOWN_SETTING,
-                        "This part of the deployment was not rendered, and may change the Kafka settings.",
-                        "Name the output of 'kustomize build' or 'helm template' under 'configuration' in the settings."));
-    return Stream.concat(ofFiles, ofOverlays).toList();
+                        .noneMatch(gap -> gap.site().file().equals(each.site().file())));
+    return Stream.concat(
+            ofFiles,
+            Stream.concat(ofOverlays, servers.stream())
+                .map(
+                    each ->
+                        new CoverageGap(
+                            each.site(),
+                            CoverageGap.Kind.UNKNOWN_SETTING,
+                            each.reason(),
+                            each.step()))
+                .distinct())
+        .toList();
   }
 
   List<UnattachedSetting> settings() {
-    List<UnattachedSetting> all = new ArrayList<>(unrendered().toList());
-    mentions.forEach(
-        (file, sites) -> {
-          Set<ApplicationModule> meant = meantBy(file);
-          SourceText text = workspace.configuration().text(file).withoutComments();
-          sites.forEach(
-              site ->
-                  MainSetting.namedIn(text.line(site.startLine()))
-                      .forEach(setting -> all.add(new UnattachedSetting(setting, site, meant))));
-        });
-    return all;
+    return Stream.of(unrendered(), open.values().stream().flatMap(List::stream), servers.stream())
+        .flatMap(Function.identity())
+        .toList();
   }
 
   /** Returns whether a client gets one of the settings from a file. */
@@ -123,8 +133,7 @@ final class UntiedConfiguration {
 
   /** Returns whether a file names any of the settings, and no client gets one of them. */
   boolean isWithoutEffect(String path) {
-    return !reachesClient(path)
-        && mentions.keySet().stream().anyMatch(file -> file.path().equals(path));
+    return !reachesClient(path) && withKeys.contains(path);
   }
 
   private Stream<UnattachedSetting> unrendered() {
@@ -141,29 +150,17 @@ final class UntiedConfiguration {
                             Stream.of(MainSetting.values())
                                 .map(
                                     setting ->
-                                        new UnattachedSetting(setting, site, Set.of(module)))));
+                                        new UnattachedSetting(
+                                            setting,
+                                            site,
+                                            Set.of(module),
+                                            true,
+                                            "This part of the deployment was not rendered, and may change the Kafka settings.",
+                                            "Name the output of 'kustomize build' or 'helm template' under 'configuration' in the settings."))));
   }
 
   private Stream<Environment> environmentsOf(ApplicationModule module) {
     return deployments.environments().getOrDefault(module, List.of()).stream();
-  }
-
-  /** Returns the modules whose containers get a file, or else those of the project around it. */
-  private Set<ApplicationModule> meantBy(SourceFile file) {
-    Modules modules = workspace.modules();
-    Set<ApplicationModule> receivers =
-        modules.all().stream()
-            .filter(
-                module ->
-                    environmentsOf(module)
-                        .flatMap(Environment::sources)
-                        .anyMatch(file.path()::equals))
-            .collect(Collectors.toSet());
-    return receivers.isEmpty()
-        ? modules.all().stream()
-            .filter(modules.owning(file.path())::includes)
-            .collect(Collectors.toSet())
-        : receivers;
   }
 
   private void findTied() {
@@ -205,20 +202,16 @@ final class UntiedConfiguration {
   }
 
   private boolean isCandidate(SourceFile file) {
-    return (file.matters() || isValuesFile(file.path()))
-        && !file.test()
-        && KINDS.contains(file.kind())
+    return (file.matters() || isValuesFile(file.path()) || !audience.withClients().isEmpty())
         && !FileKind.isDockerfile(file.path())
         && !OWN_SETTINGS.matcher(file.name()).matches()
-        && !Environments.isDevelopment(file.name())
         && (!isPackaged(file) || isOfUndeployedProfile(file));
   }
 
   /** In a tree without pipelines, a file is judged by itself, unless it is embedded in another. */
-  private Stream<Site> placesOfGaps(SourceFile file) {
-    Optional<Site> first = mentions.getOrDefault(file, List.of()).stream().findFirst();
+  private Stream<CoverageGap> gapsOf(SourceFile file, UnattachedSetting first) {
     List<Site> embedded =
-        first.flatMap(any -> workspace.configuration().read(file)).stream()
+        workspace.configuration().read(file).stream()
             .flatMap(ConfigFile::entries)
             .filter(
                 entry ->
@@ -226,15 +219,23 @@ final class UntiedConfiguration {
                         && LibraryName.GUARANTEE_KEY.matches(entry.value()))
             .map(ConfigEntry::keySite)
             .toList();
-    return embedded.isEmpty() && !application.flows().isEmpty()
-        ? first.stream()
-        : embedded.stream();
+    return (embedded.isEmpty() && !application.flows().isEmpty()
+            ? Stream.of(first.site())
+            : embedded.stream())
+        .map(
+            site ->
+                new CoverageGap(
+                    site,
+                    CoverageGap.Kind.UNKNOWN_SETTING,
+                    "The Kafka settings in this file were not checked: no client is seen to get them.",
+                    first.step()));
   }
 
   private boolean isPackaged(SourceFile file) {
     return (SpringEnvironment.reads(file.path()) || MicroProfileConfig.reads(file.path()))
         && !deployments.deploymentOnly().contains(file.path())
-        && workspace.modules().withSources().contains(workspace.modules().owning(file.path()));
+        && workspace.modules().withSources().contains(workspace.modules().owning(file.path()))
+        && !audience.isConfigServer(workspace.modules().owning(file.path()));
   }
 
   /**
@@ -255,17 +256,117 @@ final class UntiedConfiguration {
             .allMatch(config -> config.profile().isEmpty());
   }
 
-  private List<Site> mentionsIn(SourceFile file) {
+  private void search(SourceFile file) {
     SourceText text = workspace.configuration().text(file).withoutComments();
-    return IntStream.rangeClosed(1, text.lineCount())
+    for (OutsideValue value : values.in(file)) {
+      int line = value.assignment().site().startLine();
+      if (tied.getOrDefault(file.path(), Set.of()).contains(value.setting())
+          || isSuperseded(text, line)
+          || passesValueOn(text, line)
+          || isRead(file, value)) {
+        continue;
+      }
+      if (value.name().isEmpty()) {
+        withKeys.add(file.path());
+      }
+      Set<ApplicationModule> meant = audience.of(file, value);
+      if (!(meant.isEmpty() && value.name().isPresent())
+          && !changesNothing(value, meant)
+          && !isRestated(value, meant)) {
+        open.computeIfAbsent(file, first -> new ArrayList<>()).add(unattached(file, value, meant));
+      }
+    }
+  }
+
+  /**
+   * Returns the place. Without a transaction, only an id and a level that reads aborted records can
+   * do harm.
+   */
+  private UnattachedSetting unattached(
+      SourceFile file, OutsideValue value, Set<ApplicationModule> meant) {
+    MainSetting setting = value.setting();
+    boolean harmsAny =
+        switch (setting) {
+          case TRANSACTIONAL_ID -> !Collections.disjoint(meant, audience.withClients());
+          case ISOLATION_LEVEL -> !value.isSafe() && consumersOf(meant).findAny().isPresent();
+          case AUTO_COMMIT -> false;
+        };
+    return new UnattachedSetting(
+        setting,
+        value.assignment().site(),
+        meant,
+        !harmsAny,
+        value
+            .name()
+            .map(
+                name ->
+                    "This sets %s, which %s is made from, but no client is seen to get it."
+                        .formatted(name.name(), setting.key()))
+            .orElseGet(
+                () -> "This may set %s, but no client is seen to get it.".formatted(setting.key())),
+        new OutsideSteps(workspace.configuration()).of(file, value));
+  }
+
+  /** Returns whether the analysis has taken this variable from the file. */
+  private boolean isRead(SourceFile file, OutsideValue value) {
+    return value.name().stream()
+        .anyMatch(
+            name ->
+                isPackaged(file)
+                    || environmentsOf(name.module())
+                        .flatMap(each -> each.variables().entrySet().stream())
+                        .filter(
+                            each ->
+                                FeedingName.letters(each.getKey())
+                                    .equals(FeedingName.letters(name.name())))
+                        .flatMap(each -> each.getValue().origins().stream())
+                        .anyMatch(site -> site.file().equals(file.path())));
+  }
+
+  /**
+   * Returns whether a value is safe, and the clients that may get it have a safe one without it.
+   */
+  private boolean changesNothing(OutsideValue value, Set<ApplicationModule> meant) {
+    if (!value.isSafe()) {
+      return false;
+    }
+    MainSetting setting = value.setting();
+    List<Boolean> safe =
+        setting == MainSetting.TRANSACTIONAL_ID
+            ? application.producers().stream()
+                .filter(each -> meant.contains(each.module()))
+                .flatMap(each -> each.identities().stream())
+                .map(id -> Provenance.differs(id.value()))
+                .toList()
+            : consumersOf(meant)
+                .flatMap(
+                    consumer ->
+                        new SettingResolver(application)
+                            .candidates(consumer, setting.key()).stream())
+                .filter(each -> !each.has(Doubt.DEPLOYED_PROFILE))
+                .map(
+                    each ->
+                        !each.has(Doubt.EXAMPLE)
+                            && each.value()
+                                .filter(own -> OutsideValue.isSafe(setting, own))
+                                .isPresent())
+                .toList();
+    return !safe.isEmpty() && !safe.contains(false);
+  }
+
+  private Stream<Consumer> consumersOf(Set<ApplicationModule> modules) {
+    return application.consumers().stream().filter(each -> modules.contains(each.module()));
+  }
+
+  /** Returns whether a file that the user has named gives the clients the same value. */
+  private boolean isRestated(OutsideValue value, Set<ApplicationModule> meant) {
+    return deployments.stated().stream()
         .filter(
-            number ->
-                !MainSetting.namedIn(text.line(number))
-                        .allMatch(tied.getOrDefault(file.path(), Set.of())::contains)
-                    && !isSuperseded(text, number)
-                    && !passesValueOn(text, number))
-        .mapToObj(number -> new Site(text.path(), number, 1, number, 1))
-        .toList();
+            file ->
+                reachesClient(file.entry().file()) && meant.stream().anyMatch(file.entry()::covers))
+        .flatMap(StatedFile::assignments)
+        .flatMap(values::of)
+        .anyMatch(value::isRestatedBy);
   }
 
   /** In a list of variables, the value follows on the line after the name. */

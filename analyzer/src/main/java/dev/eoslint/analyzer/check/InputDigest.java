@@ -48,6 +48,7 @@ public final class InputDigest {
                 origins.stream(),
                 Stream.of(BaselineName.in(request.folders().baselineFolder())),
                 sources.files().stream().map(SourceFile::location),
+                sources.otherTexts().stream().map(SourceFile::location),
                 peers.locations().stream(),
                 generated(request),
                 jars(request))

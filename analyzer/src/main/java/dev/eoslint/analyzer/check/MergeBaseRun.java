@@ -17,9 +17,11 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.guarantee.GuaranteeMap;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.analyzer.source.Folders;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.Progress;
 import dev.eoslint.analyzer.source.RelevantFiles;
+import dev.eoslint.analyzer.source.ignore.GitIgnore;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -148,8 +150,13 @@ record MergeBaseRun(
       Path copy =
           Files.createDirectories(
               FileNames.resolve(temporary.path(), FileNames.name(request.root())));
+      // Git tracks all of them, so no rule for ignoring applies.
       List<String> files =
-          base.exportTo(copy, file -> RelevantFiles.includes(file) || BaselineFile.isNamed(file));
+          base.exportTo(
+              copy,
+              file ->
+                  (RelevantFiles.includes(file) && !Folders.name(file).equals(GitIgnore.FILE_NAME))
+                      || BaselineFile.isNamed(file));
       KotlinChanges kotlin =
           KotlinChanges.applyTo(copy, files, renames, request, current.sources());
       EarlierRequest earlier = new EarlierRequest(request, current, copy, files);

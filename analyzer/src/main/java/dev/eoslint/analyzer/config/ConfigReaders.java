@@ -22,7 +22,16 @@ public final class ConfigReaders {
       case YAML -> Optional.of(yaml().read(text));
       case JSON -> Optional.of(json().read(text));
       case DOTENV -> Optional.of(dotEnv().read(text));
-      case JAVA, HOCON, MESSAGE_SCHEMA, XML, GRADLE, SHELL, SQL, LUA, OTHER_JVM_SOURCE ->
+      case JAVA,
+          HOCON,
+          MESSAGE_SCHEMA,
+          XML,
+          GRADLE,
+          SHELL,
+          SQL,
+          LUA,
+          OTHER_JVM_SOURCE,
+          OTHER_TEXT ->
           Optional.empty();
     };
   }

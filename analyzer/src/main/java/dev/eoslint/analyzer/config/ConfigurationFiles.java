@@ -60,9 +60,20 @@ public final class ConfigurationFiles {
     return Map.copyOf(read);
   }
 
-  /** Returns the file at a path, if it is in the scope of the run. */
+  /** Returns the file at a path, if it is in the scope of the run and of a known language. */
   public Optional<SourceFile> file(String path) {
-    return sources.file(path);
+    return sources.file(path).filter(file -> file.kind() != FileKind.OTHER_TEXT);
+  }
+
+  /** Returns the files that can run or describe a deployment and contain one of {@code words}. */
+  public List<SourceFile> scriptsWith(List<String> words) {
+    return sources.containingAny(
+        Stream.concat(
+                Stream.of(FileKind.SHELL, FileKind.YAML, FileKind.DOTENV)
+                    .flatMap(kind -> ofKind(kind).stream()),
+                sources.otherTexts().stream().filter(file -> !file.test()))
+            .toList(),
+        words);
   }
 
   /** Returns the text of a file. */

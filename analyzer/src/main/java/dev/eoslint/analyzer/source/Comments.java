@@ -96,6 +96,7 @@ final class Comments {
       case PROPERTIES -> inProperties(at);
       case XML -> inXml(at);
       case SQL, LUA -> inSql(at);
+      case OTHER_TEXT -> inOtherText(at);
     };
   }
 
@@ -131,6 +132,21 @@ final class Comments {
       case '"', '\'' -> Character.isLetterOrDigit(before) ? at + 1 : literal(at);
       default -> at + 1;
     };
+  }
+
+  /** The language is not known, so the comments of scripts, of C and of INI files all count. */
+  private int inOtherText(int at) {
+    char before = at == 0 ? '\n' : text.charAt(at - 1);
+    if (Character.isWhitespace(before) && text.startsWith("/*", at)) {
+      return block(at, "*/");
+    }
+    boolean opens =
+        (Character.isWhitespace(before) && text.startsWith("//", at))
+            || (Lines.isEnd(before)
+                && (text.charAt(at) == ';'
+                    || text.startsWith("::", at)
+                    || text.regionMatches(true, at, "rem ", 0, 4)));
+    return opens ? comment(at, lineEnd(at)) : inSettings(at);
   }
 
   /** Only a whole line is a comment, and not one that continues a value. */

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.source;
 
+import dev.eoslint.analyzer.model.Internal;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -44,7 +45,13 @@ public enum FileKind {
    * The schemas that classes of messages are generated from: {@code .avsc}, {@code .avdl}, {@code
    * .proto}.
    */
-  MESSAGE_SCHEMA;
+  MESSAGE_SCHEMA,
+  /**
+   * Any other text that may hold settings, such as Terraform or a Makefile. It is only searched, so
+   * {@link #of} never returns it and {@link SourceTree#files()} leaves it out.
+   */
+  @Internal
+  OTHER_TEXT;
 
   private static final Pattern DOCKERFILE =
       Pattern.compile(
@@ -83,6 +90,17 @@ public enum FileKind {
               ? Optional.of(SHELL)
               : Optional.of(DOTENV).filter(any -> Folders.name(fileName).startsWith(".env."));
     };
+  }
+
+  /**
+   * Returns the kind that a file has in a tree; empty if its name shows that it holds no settings.
+   */
+  static Optional<FileKind> inTree(String path) {
+    return of(path)
+        .or(
+            () ->
+                Optional.of(OTHER_TEXT)
+                    .filter(any -> ProjectLayout.mayHoldSettings(Folders.name(path))));
   }
 
   /** Returns a path as it is compared with known names: {@code app.YML} becomes {@code app.yml}. */

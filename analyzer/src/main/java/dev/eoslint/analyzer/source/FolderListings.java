@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.source;
 import dev.eoslint.analyzer.source.ignore.Excludes;
 import dev.eoslint.analyzer.source.ignore.GitIgnore;
 import dev.eoslint.analyzer.source.ignore.GitIgnores;
+import dev.eoslint.analyzer.source.ignore.TrackedFiles;
 import dev.eoslint.analyzer.source.ignore.TreePath;
 import dev.eoslint.analyzer.source.path.Disk;
 import dev.eoslint.analyzer.source.path.FileNames;
@@ -35,6 +36,7 @@ final class FolderListings {
   private final Set<Path> unsaved;
   private final Excludes excludes;
   private final Notices notices;
+  private final Deferred<TrackedFiles> tracked;
   private final Map<String, Listing> listed = new ConcurrentHashMap<>();
 
   FolderListings(SourceRequest request, Set<Path> unsaved, Notices notices) {
@@ -42,6 +44,7 @@ final class FolderListings {
     this.request = request;
     this.excludes = new Excludes(request.excludes());
     this.notices = notices;
+    this.tracked = new Deferred<>(() -> TrackedFiles.around(request.root()));
   }
 
   Listing inputs() {
@@ -150,7 +153,7 @@ final class FolderListings {
     for (Path location : unsaved) {
       if (folder.location().equals(location.getParent()) && !locations.contains(location)) {
         TreePath path = folder.path().child(FileNames.name(location));
-        if (!ignores.ignores(path, false)) {
+        if (!ignores.ignores(path, false) || isPackagedOrTracked(path)) {
           addFile(path, location, NOT_ON_DISK, Optional.empty(), listing);
         }
       }
@@ -174,13 +177,18 @@ final class FolderListings {
     TreePath path = folder.path().child(name);
     try {
       BasicFileAttributes attributes = Disk.readAttributes(location, LinkOption.NOFOLLOW_LINKS);
-      boolean irrelevant = attributes.isRegularFile() && FileKind.of(name).isEmpty();
-      if (irrelevant || ignores.ignores(path, attributes.isDirectory())) {
+      boolean irrelevant = attributes.isRegularFile() && FileKind.inTree(name).isEmpty();
+      boolean ignored = !irrelevant && ignores.ignores(path, attributes.isDirectory());
+      if (irrelevant || (ignored && !isPackagedOrTracked(path))) {
         return;
       }
       if (attributes.isDirectory()) {
         addFolder(
-            new Folder(path, location, ProjectLayout.scopeOf(folder, name, siblings), ignores),
+            new Folder(
+                path,
+                location,
+                ProjectLayout.scopeOf(folder, name, siblings),
+                ignored ? GitIgnores.ALL : ignores),
             listing);
       } else if (attributes.isRegularFile()) {
         addFile(path, location, new FoundFile.OnDisk(attributes), Optional.empty(), listing);
@@ -190,6 +198,11 @@ final class FolderListings {
     } catch (IOException unreadable) {
       tellUnreadable(path, name, Notices.FILE_UNREADABLE);
     }
+  }
+
+  /** Returns whether an entry reaches production whatever {@code .gitignore} says. */
+  private boolean isPackagedOrTracked(TreePath path) {
+    return ProjectLayout.isPackaged(path) || tracked.get().has(path);
   }
 
   private void tellUnreadable(TreePath path, String name, String message) {
@@ -226,7 +239,7 @@ final class FolderListings {
       Optional<String> target,
       Listing listing) {
     String name = path.name(path.length() - 1);
-    Optional<FileKind> kind = FileKind.of(name);
+    Optional<FileKind> kind = FileKind.inTree(name);
     boolean test =
         ProjectLayout.isTestFile(name)
             && (ProjectLayout.hasTestFolder(path) || FileContents.usesTestFramework(location));

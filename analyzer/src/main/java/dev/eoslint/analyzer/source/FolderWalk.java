@@ -71,7 +71,12 @@ final class FolderWalk {
       level = next;
     }
     removeAliases(files);
-    attached.forEach(file -> files.putIfAbsent(file.path().toString(), file));
+    attached.forEach(
+        file ->
+            files.merge(
+                file.path().toString(),
+                file,
+                (known, named) -> known.kind() == FileKind.OTHER_TEXT ? named : known));
     return files;
   }
 

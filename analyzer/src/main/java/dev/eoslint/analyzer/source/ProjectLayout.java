@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** What the names of folders and files tell about tests, build output and generated code. */
 final class ProjectLayout {
@@ -39,6 +41,13 @@ final class ProjectLayout {
   private static final Set<String> BUILD_FILES =
       DataTable.set(ProjectLayout.class, "project-layout.txt", "build-files");
 
+  private static final Set<String> WITHOUT_SETTINGS =
+      DataTable.section(
+              DataTable.lines(ProjectLayout.class, "project-layout.txt"), "without-settings")
+          .stream()
+          .flatMap(line -> Stream.of(line.split(" ")))
+          .collect(Collectors.toUnmodifiableSet());
+
   private static final Set<String> TEST_WORDS =
       Set.of(
           "benchmark",
@@ -54,6 +63,9 @@ final class ProjectLayout {
           "tests");
 
   private static final Pattern WORD_BOUNDARY = Pattern.compile("[-_.]|(?<=[a-z0-9])(?=[A-Z])");
+
+  private static final Pattern PACKAGED =
+      Pattern.compile("(?:^|/)src/main/(?:java|kotlin|resources)(?:/|$)");
 
   private ProjectLayout() {}
 
@@ -98,11 +110,28 @@ final class ProjectLayout {
     return false;
   }
 
+  /** Returns whether a file or folder lies among the main sources or resources of a module. */
+  static boolean isPackaged(TreePath path) {
+    return PACKAGED.matcher(path.toString()).find();
+  }
+
   /** A build copies such a file, often a template, and does not compile it. */
   static boolean isJavaAmongResources(FoundFile file) {
     return file.kind() == FileKind.JAVA
         && file.scope() != Scope.DECLARED_SOURCES
         && ("/" + file.path()).contains("/src/main/resources/");
+  }
+
+  /**
+   * Returns whether a file of no known language may hold settings. A log keeps its ending before
+   * the number of its rotation.
+   */
+  static boolean mayHoldSettings(String name) {
+    String lower = name.toLowerCase(Locale.ROOT);
+    return !WITHOUT_SETTINGS.contains(lower.substring(lower.lastIndexOf('.') + 1))
+        && !lower.contains(".log.")
+        && !lower.contains(".java.")
+        && !lower.endsWith("~");
   }
 
   /** Returns whether a folder of this name holds generated code. */

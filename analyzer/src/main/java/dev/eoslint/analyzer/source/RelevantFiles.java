@@ -22,7 +22,7 @@ public final class RelevantFiles {
   /** Returns whether a run reads the file or depends on its presence. */
   public static boolean includes(String path) {
     String name = Folders.name(path);
-    return FileKind.of(name).isPresent()
+    return FileKind.inTree(name).isPresent()
         || name.equals(GitIgnore.FILE_NAME)
         || ProjectLayout.isModule(List.of(name));
   }

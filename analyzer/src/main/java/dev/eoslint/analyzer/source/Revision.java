@@ -5,10 +5,12 @@ import dev.eoslint.analyzer.source.index.FileBuffer;
 import dev.eoslint.analyzer.source.index.FileBytes;
 import dev.eoslint.analyzer.source.index.WordFilter;
 import dev.eoslint.analyzer.source.index.WordFilter.SoughtText;
+import dev.eoslint.analyzer.source.index.WordMatcher;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.nio.file.attribute.FileTime;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -29,7 +31,10 @@ final class Revision {
   private volatile FoundFile origin;
   private volatile @Nullable WordFilter allWords;
   private volatile @Nullable BitSet comments;
+  private volatile @Nullable Search lastSearch;
   private volatile WeakReference<@Nullable SourceText> text = new WeakReference<>(null);
+
+  private record Search(List<String> words, boolean found) {}
 
   /**
    * Creates a revision.
@@ -156,6 +161,22 @@ final class Revision {
 
   boolean contains(SoughtText sought, FileBuffer buffer) {
     return passesFilter(sought, buffer) && sought.isIn(searchable(buffer));
+  }
+
+  /**
+   * Returns whether the matcher of {@code words} finds one. A file larger than a script is data.
+   */
+  boolean containsAny(List<String> words, WordMatcher matcher, FileBuffer buffer) {
+    Search search = lastSearch;
+    if (search == null || !search.words().equals(words)) {
+      FileBytes content =
+          origin.size() > TriggerScan.MAX_SCRIPT_SIZE && !file.matters()
+              ? FileBytes.EMPTY
+              : content(buffer, true).withAsciiBytes();
+      search = new Search(words, matcher.matches(content.bytes(), content.length()));
+      lastSearch = search;
+    }
+    return search.found();
   }
 
   private FileBytes searchable(FileBuffer buffer) {

@@ -1,9 +1,11 @@
 package dev.eoslint.analyzer.source;
 
+import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.ignore.TreePath;
 import dev.eoslint.analyzer.source.index.FileBuffer;
 import dev.eoslint.analyzer.source.index.WordFilter.SoughtText;
+import dev.eoslint.analyzer.source.index.WordMatcher;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,9 +26,9 @@ import org.jspecify.annotations.Nullable;
  * The files in the scope of a run.
  *
  * <p>Left out are folders of version control, editors and build tools, generated code, what {@code
- * .gitignore} files inside the root name, what the request excludes, tests unless the request
- * includes them, binary files and files that are larger than {@link #MAXIMAL_SIZE}. Symbolic links
- * are followed only to files inside the root.
+ * .gitignore} files inside the root name unless it is tracked or packaged, what the request
+ * excludes, tests unless the request includes them, binary files and files that are larger than
+ * {@link #MAXIMAL_SIZE}. Symbolic links are followed only to files inside the root.
  *
  * <p>The result depends on the files alone, not on the order in which the file system or several
  * threads deliver them. A tree can be used from several threads.
@@ -60,7 +62,7 @@ public final class SourceTree {
   private SourceTree(Path root, List<Revision> revisions, Whole whole, @Nullable ReadSet reads) {
     this.root = root;
     this.revisions = revisions;
-    this.files = filesOf(revisions);
+    this.files = filesOf(revisions, kind -> kind != FileKind.OTHER_TEXT);
     this.whole = whole;
     this.reads = reads;
     this.index =
@@ -80,6 +82,10 @@ public final class SourceTree {
 
   private static List<SourceFile> filesOf(List<Revision> revisions) {
     return revisions.stream().map(Revision::file).toList();
+  }
+
+  private static List<SourceFile> filesOf(List<Revision> revisions, Predicate<FileKind> kinds) {
+    return revisions.stream().map(Revision::file).filter(file -> kinds.test(file.kind())).toList();
   }
 
   /**
@@ -158,9 +164,30 @@ public final class SourceTree {
     return root;
   }
 
-  /** Returns all files, sorted by path. */
+  /** Returns all files of a known language, sorted by path. */
   public List<SourceFile> files() {
     return files;
+  }
+
+  /** Returns the other text files that may hold settings, sorted by path. */
+  @Internal
+  public List<SourceFile> otherTexts() {
+    return filesOf(revisions, FileKind.OTHER_TEXT::equals);
+  }
+
+  /**
+   * Returns those of some files that contain one of {@code words}, in any case and also in comments
+   * or longer words. It decodes none of them, and a file remembers its last answer.
+   *
+   * @param words ASCII text of at least two characters
+   */
+  @Internal
+  public List<SourceFile> containingAny(List<SourceFile> among, List<String> words) {
+    WordMatcher matcher = WordMatcher.ignoringCase(words);
+    FileBuffer buffer = new FileBuffer();
+    return among.stream()
+        .filter(file -> reading(file).containsAny(words, matcher, buffer))
+        .toList();
   }
 
   /** Returns the files of a kind, sorted by path. */
@@ -189,7 +216,9 @@ public final class SourceTree {
         .map(Revision::file)
         .filter(
             file ->
-                Collections.binarySearch(files, file, Comparator.comparing(SourceFile::path)) >= 0);
+                file.kind() == FileKind.OTHER_TEXT
+                    || Collections.binarySearch(files, file, Comparator.comparing(SourceFile::path))
+                        >= 0);
   }
 
   /**

@@ -20,7 +20,7 @@ import java.util.zip.Checksum;
 record TriggerScan(TriggerWords triggerWords, Notices notices) {
 
   static final int MAX_JAVA_SIZE = 4 << 20;
-  private static final int MAX_SCRIPT_SIZE = 1 << 20;
+  static final int MAX_SCRIPT_SIZE = 1 << 20;
   private static final int SIGNATURE_LENGTH = 4;
   private static final int CHUNK = 1 << 20;
 
@@ -38,7 +38,7 @@ record TriggerScan(TriggerWords triggerWords, Notices notices) {
   private Optional<Revision> read(FoundFile found, FileBuffer buffer) {
     try {
       if (found.size() > maxSize(found.kind())) {
-        return rejectLarge(found);
+        return found.kind() == FileKind.OTHER_TEXT ? Optional.empty() : rejectLarge(found);
       }
       FileBytes content = found.searchable(buffer);
       if (isBinary(content, found.kind())) {
@@ -57,7 +57,11 @@ record TriggerScan(TriggerWords triggerWords, Notices notices) {
               checksum(searched),
               askedForWords ? WordFilter.ofCapitalised(searched) : WordFilter.EMPTY));
     } catch (IOException unreadable) {
-      notices.incomplete(found.path().toString(), Notices.FILE_UNREADABLE);
+      if (found.kind() == FileKind.OTHER_TEXT) {
+        notices.note(found.path().toString(), Notices.FILE_UNREADABLE);
+      } else {
+        notices.incomplete(found.path().toString(), Notices.FILE_UNREADABLE);
+      }
       return Optional.empty();
     }
   }
@@ -79,7 +83,7 @@ record TriggerScan(TriggerWords triggerWords, Notices notices) {
   private static int maxSize(FileKind kind) {
     return switch (kind) {
       case JAVA -> MAX_JAVA_SIZE;
-      case SHELL, SQL, LUA -> MAX_SCRIPT_SIZE;
+      case SHELL, SQL, LUA, OTHER_TEXT -> MAX_SCRIPT_SIZE;
       default -> SourceTree.MAXIMAL_SIZE;
     };
   }

@@ -44,8 +44,9 @@ public final class TriggerWords {
   WordMatcher matcher(FileKind kind) {
     return switch (kind) {
       case JAVA -> java;
-      // A schema is read when code uses its class, and holds no settings.
-      case MESSAGE_SCHEMA -> NOTHING;
+      // A schema is read when code uses its class, and holds no settings. Other text is never
+      // parsed.
+      case MESSAGE_SCHEMA, OTHER_TEXT -> NOTHING;
       default -> configuration;
     };
   }

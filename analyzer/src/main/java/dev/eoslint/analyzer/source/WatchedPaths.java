@@ -14,7 +14,7 @@ public final class WatchedPaths {
   /** Returns whether a run may read a file of this name. */
   public static boolean mayBeRead(Path file) {
     String name = FileNames.name(file);
-    return FileKind.of(name).isPresent() || name.equals(GitIgnore.FILE_NAME);
+    return FileKind.inTree(name).isPresent() || name.equals(GitIgnore.FILE_NAME);
   }
 
   /** Returns whether a folder belongs to a tool or holds the output of a build. */

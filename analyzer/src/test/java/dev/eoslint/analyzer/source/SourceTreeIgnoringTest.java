@@ -12,6 +12,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a source tree leaves out because somebody says so. */
 final class SourceTreeIgnoringTest {
@@ -31,25 +33,57 @@ final class SourceTreeIgnoringTest {
   }
 
   @Test
-  void readsAPackageThatARuleOnlyMatchesByChance() throws IOException {
+  void readsThePackagesThatTheBuildCompiles() throws IOException {
     write(root, ".gitignore", "data/\ngen/\n/src/main/java/shop/avro/\n");
     write(root, "data/a.yml", "");
     write(root, "src/main/java/shop/data/A.java", "");
     write(root, "src/main/java/shop/gen/B.java", "");
     write(root, "src/main/java/shop/avro/C.java", "");
 
-    assertThat(paths(read(root).files())).containsExactly("src/main/java/shop/data/A.java");
+    assertThat(paths(read(root).files()))
+        .containsExactly(
+            "src/main/java/shop/avro/C.java",
+            "src/main/java/shop/data/A.java",
+            "src/main/java/shop/gen/B.java");
   }
 
   @Test
-  void readsTheBaseConfigurationThatTheBuildPackages() throws IOException {
+  void readsTheResourcesThatTheBuildPackages() throws IOException {
     write(root, ".gitignore", "application*.yml\n");
     write(root, "application.yml", "");
     write(root, "shop/src/main/resources/application.yml", "");
     write(root, "shop/src/main/resources/application-mine.yml", "");
 
     assertThat(paths(read(root).files()))
-        .containsExactly("shop/src/main/resources/application.yml");
+        .containsExactly(
+            "shop/src/main/resources/application-mine.yml",
+            "shop/src/main/resources/application.yml");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, sha1", "4, sha1", "2, sha256"})
+  void readsWhatGitTracks(String indexVersion, String hash) throws Exception {
+    write(root, "shop/.gitignore", "ops/\n*.env\n");
+    for (String file : List.of("ops/prod.yml", "ops/mine.yml", "prod.env", "mine.env")) {
+      write(root, "shop/" + file, "");
+    }
+    git("init", "--object-format=" + hash);
+    git("add", "--force", "shop/ops/prod.yml", "shop/prod.env");
+    git("update-index", "--index-version", indexVersion);
+
+    assertThat(paths(read(root.resolve("shop")).files()))
+        .containsExactly("ops/prod.yml", "prod.env");
+  }
+
+  private void git(String... arguments) throws IOException, InterruptedException {
+    ProcessBuilder git =
+        new ProcessBuilder("git")
+            .directory(root.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD);
+    git.command().addAll(List.of(arguments));
+    git.environment().keySet().removeIf(name -> name.startsWith("GIT_"));
+    assertThat(git.start().waitFor()).isZero();
   }
 
   @Test

@@ -29,7 +29,6 @@ final class ConfigImports {
   /** The folder that stands for the root of a container's file system. */
   static final String CONTAINER = "<container>";
 
-  private static final String IMPORT = "spring.config.import";
   private static final String RESOURCES = "resources/";
   private static final String IN_JAR = ".jar!/";
 
@@ -63,7 +62,7 @@ final class ConfigImports {
   }
 
   private boolean allAtHand(ConfigDocument document, Set<String> visited) {
-    for (String location : Layer.texts(document, IMPORT)) {
+    for (String location : Layer.texts(document, RemoteSources.IMPORT)) {
       List<Layer> found = layersAt(location, document.path());
       boolean closed =
           found.isEmpty()
@@ -79,7 +78,7 @@ final class ConfigImports {
 
   private List<Layer> withImported(Layer layer, ActiveProfiles active, Set<String> visited) {
     List<Layer> layers = new ArrayList<>(List.of(layer));
-    for (String location : Layer.texts(layer.document(), IMPORT)) {
+    for (String location : Layer.texts(layer.document(), RemoteSources.IMPORT)) {
       List<Layer> found = layersAt(location, layer.document().path());
       if (!found.isEmpty() && visited.add(found.get(0).document().path())) {
         found.stream()

@@ -4,7 +4,6 @@ import dev.eoslint.analyzer.config.AttachedFile;
 import dev.eoslint.analyzer.config.ConfigDocument;
 import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.ConfigFile;
-import dev.eoslint.analyzer.knowledge.DataTable;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.source.Deferred;
@@ -39,10 +38,6 @@ public final class SpringEnvironment {
   public static final String KUBERNETES_VARIABLE = "KUBERNETES_SERVICE_HOST";
 
   private static final String INCLUDE = "spring.profiles.include";
-
-  /** Properties that make an application fetch more properties from elsewhere. */
-  private static final List<String> REMOTE_SOURCES =
-      DataTable.list(SpringEnvironment.class, "remote-sources.txt", "remote-sources");
 
   private final List<RankedLayer> layers;
   private final Map<Optional<String>, SpringProperties> views = new ConcurrentHashMap<>();
@@ -261,21 +256,7 @@ public final class SpringEnvironment {
   }
 
   private static boolean isClosed(ConfigDocument document, ConfigImports imports) {
-    return imports.allAtHand(document)
-        && REMOTE_SOURCES.stream().noneMatch(source -> isUsed(source, document));
-  }
-
-  private static boolean isUsed(String source, ConfigDocument document) {
-    List<ConfigEntry> entries =
-        document.entries().stream()
-            .filter(
-                entry ->
-                    SpringNames.same(source, entry.key())
-                        || SpringNames.remainder(source, entry.key()).isPresent())
-            .toList();
-    return !entries.isEmpty()
-        && Stream.of(source, source.substring(0, source.lastIndexOf('.')))
-            .noneMatch(name -> Layer.texts(document, name + ".enabled").contains("false"));
+    return imports.allAtHand(document) && RemoteSources.configuredIn(document).findAny().isEmpty();
   }
 
   private ActiveProfiles active(Optional<String> profile) {

@@ -3,22 +3,17 @@ package dev.eoslint.analyzer.infra.deployment;
 import dev.eoslint.analyzer.config.AttachedFile;
 import dev.eoslint.analyzer.config.AttachedFile.Loading;
 import dev.eoslint.analyzer.config.ConfigurationFiles;
-import dev.eoslint.analyzer.config.placeholder.Placeholders;
-import dev.eoslint.analyzer.config.spring.SpringEnvironment;
-import dev.eoslint.analyzer.config.spring.SpringNames;
+import dev.eoslint.analyzer.config.spring.RemoteSources;
 import dev.eoslint.analyzer.model.ApplicationModule;
-import dev.eoslint.analyzer.model.Environments;
 import dev.eoslint.analyzer.project.Modules;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.Folders;
 import dev.eoslint.analyzer.source.SourceFile;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -26,50 +21,58 @@ import java.util.stream.Stream;
  *
  * <p>Source: "File System Backend" in the reference of Spring Cloud Config.
  */
-final class ServedConfiguration {
+public final class ServedConfiguration {
   private static final String LOCATIONS = "spring.cloud.config.server.native.search-locations";
   private static final Pattern LOCATION =
       Pattern.compile("(?:optional:)?(classpath:/*|file:)(?:/*\\$\\{user\\.dir}/)?(.*)");
 
   private static final List<String> DEFAULT_LOCATIONS =
       List.of("classpath:/", "classpath:/config", "file:./", "file:./config");
-  private static final String IMPORT = "spring.config.import";
+
   private static final String PROFILE = "{profile}";
 
   private final ConfigurationFiles files;
   private final Modules modules;
   private final List<SourceFile> all;
-  private final Map<ApplicationModule, List<SourceFile>> packaged;
+  private final PackagedSettings packaged;
   private final List<ApplicationModule> servers;
 
-  ServedConfiguration(ConfigurationFiles files, Modules modules) {
+  public ServedConfiguration(ConfigurationFiles files, Modules modules) {
     this.files = files;
     this.modules = modules;
     this.all =
         Stream.of(FileKind.YAML, FileKind.PROPERTIES)
             .flatMap(kind -> files.ofKind(kind).stream())
             .toList();
-    this.packaged =
-        all.stream()
-            .filter(
-                file -> SpringEnvironment.reads(file.path()) && file.folder().endsWith("resources"))
-            .collect(Collectors.groupingBy(file -> modules.owning(file.path())));
+    this.packaged = new PackagedSettings(files, modules);
     this.servers =
         modules.applications().stream()
-            .filter(module -> texts(module, "spring.profiles.active").anyMatch("native"::equals))
             .filter(
                 module ->
-                    texts(module, LOCATIONS).findAny().isPresent()
+                    packaged.texts(module, "spring.profiles.active").anyMatch("native"::equals))
+            .filter(
+                module ->
+                    packaged.texts(module, LOCATIONS).findAny().isPresent()
                         || modules
                             .dependenciesOf(module)
                             .contains("org.springframework.cloud:spring-cloud-config-server"))
             .toList();
   }
 
+  /** Returns whether the folder of a client's server is in view, even if it has no file for it. */
+  public boolean isInViewFor(ApplicationModule client) {
+    return serverOf(client).stream()
+        .anyMatch(server -> foldersOf(server, nameOf(client)).stream()
+            .anyMatch(folder -> all.stream().anyMatch(file -> file.folder().equals(folder) && !packaged.filesOf(server).contains(file))));
+  }
+
+  private Optional<ApplicationModule> serverOf(ApplicationModule client) {
+    return nearestTo(client).filter(found -> !found.equals(client) && isClient(client));
+  }
+
   /** Returns, for each location in turn, the files for all clients and those of {@code client}. */
   List<AttachedFile> of(ApplicationModule client) {
-    Optional<ApplicationModule> server =
-        nearestTo(client).filter(found -> !found.equals(client) && isClient(client));
+    Optional<ApplicationModule> server = serverOf(client);
     if (server.isEmpty()) {
       return List.of();
     }
@@ -86,7 +89,7 @@ final class ServedConfiguration {
         all.stream()
             .filter(
                 file ->
-                    !packaged.getOrDefault(server.get(), List.of()).contains(file)
+                    !packaged.filesOf(server.get()).contains(file)
                         && longer.stream().noneMatch(other -> isOf(other, file)))
             .toList();
     List<AttachedFile> served = new ArrayList<>();
@@ -122,14 +125,14 @@ final class ServedConfiguration {
   /** Returns the ConfigMap that Spring Cloud Kubernetes serves to a module. */
   Optional<String> importedConfigMap(ApplicationModule module) {
     return Stream.concat(
-            texts(module, "spring.cloud.kubernetes.config.name"),
-            texts(module, "spring.application.name"))
+            packaged.texts(module, "spring.cloud.kubernetes.config.name"),
+            packaged.texts(module, "spring.application.name"))
         .findFirst()
         .filter(any -> imports(module, "kubernetes:"));
   }
 
   private boolean imports(ApplicationModule module, String scheme) {
-    return texts(module, IMPORT).anyMatch(each -> each.contains(scheme));
+    return packaged.texts(module, RemoteSources.IMPORT).anyMatch(each -> each.contains(scheme));
   }
 
   private Optional<ApplicationModule> nearestTo(ApplicationModule client) {
@@ -142,15 +145,18 @@ final class ServedConfiguration {
   }
 
   private boolean isClient(ApplicationModule module) {
-    return texts(module, "spring.cloud.config.enabled").noneMatch("false"::equals)
+    return packaged.texts(module, "spring.cloud.config.enabled").noneMatch("false"::equals)
         && (imports(module, "configserver:")
-            || texts(module, "spring.cloud.config.uri").findAny().isPresent()
-            || texts(module, "spring.cloud.config.discovery.enabled").anyMatch("true"::equals));
+            || packaged.texts(module, "spring.cloud.config.uri").findAny().isPresent()
+            || packaged
+                .texts(module, "spring.cloud.config.discovery.enabled")
+                .anyMatch("true"::equals));
   }
 
   private String nameOf(ApplicationModule module) {
     return Stream.concat(
-            texts(module, "spring.cloud.config.name"), texts(module, "spring.application.name"))
+            packaged.texts(module, "spring.cloud.config.name"),
+            packaged.texts(module, "spring.application.name"))
         .findFirst()
         .orElse("application");
   }
@@ -161,7 +167,7 @@ final class ServedConfiguration {
 
   /** A relative folder starts at the server's module or at one above it. */
   private List<String> foldersOf(ApplicationModule server, String client) {
-    List<String> locations = texts(server, LOCATIONS).toList();
+    List<String> locations = packaged.texts(server, LOCATIONS).toList();
     return (locations.isEmpty() ? DEFAULT_LOCATIONS : locations)
         .stream()
             .map(each -> LOCATION.matcher(each.replace("{application}", client)))
@@ -176,23 +182,5 @@ final class ServedConfiguration {
                         .stream()
                             .flatMap(base -> Folders.resolve(base, location.group(2)).stream()))
             .toList();
-  }
-
-  private Stream<String> texts(ApplicationModule module, String property) {
-    return packaged.getOrDefault(module, List.of()).stream()
-        .filter(file -> !Environments.isDevelopment(file.name()))
-        .flatMap(files::documents)
-        .flatMap(document -> document.entries().stream())
-        .filter(
-            entry ->
-                entry.key().startsWith("spring.")
-                    && SpringNames.same(property, entry.key().split("\\[", 2)[0]))
-        .map(
-            entry ->
-                Placeholders.parse(entry.value(), entry.site())
-                    .textByDefault()
-                    .orElse(entry.value()))
-        .flatMap(list -> Stream.of(list.split(",")))
-        .map(String::strip);
   }
 }

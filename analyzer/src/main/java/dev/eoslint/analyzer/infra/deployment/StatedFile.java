@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.infra.deployment;
 
+import dev.eoslint.analyzer.config.Assignment;
 import dev.eoslint.analyzer.config.AttachedFile;
 import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.spring.ProfileActivation;
@@ -28,6 +29,18 @@ public record StatedFile(
     return Stream.concat(
         variables.keySet().stream(),
         attached.stream().flatMap(file -> file.content().entries()).map(ConfigEntry::key));
+  }
+
+  /** Returns its variables and the entries of its files. */
+  public Stream<Assignment> assignments() {
+    return Stream.concat(
+        variables.entrySet().stream()
+            .map(
+                each ->
+                    new Assignment(each.getKey(), each.getValue().display(), false, entry.site())),
+        attached.stream()
+            .flatMap(file -> file.content().entries())
+            .map(each -> new Assignment(each.key(), each.value(), false, entry.site())));
   }
 
   boolean activatesProfiles() {

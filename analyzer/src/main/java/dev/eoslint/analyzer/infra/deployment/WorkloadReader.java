@@ -56,7 +56,7 @@ final class WorkloadReader {
         }
       }
     }
-    List<Workload> all = new ArrayList<>(ComposeStages.assembled(services));
+    List<Workload> all = new ArrayList<>(ComposeStages.assembled(services, files));
     all.addAll(ofKubernetes(manifests));
     int number = 0;
     for (List<Workload> parts : charts.readings()) {

@@ -7,7 +7,6 @@ import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.project.Modules;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -57,7 +56,7 @@ final class UnfollowedItems {
             .filter(unreached::contains)
             .toList();
     return Stream.of(
-            ofUnattachedSettings(),
+            new OutsideItems(read.unattached()).all(transactional),
             new UnfollowedIds(read, withId).all(sends),
             gaps.stream()
                 .filter(gap -> transactional.contains(moduleOf(gap.site())))
@@ -74,19 +73,6 @@ final class UnfollowedItems {
         || gap.kind() == CoverageGap.Kind.UNSUPPORTED_FRAMEWORK
         || (gap.kind() == CoverageGap.Kind.UNREACHED_CODE
             && listenersIn(gap.site()).findAny().isPresent());
-  }
-
-  private Stream<CheckedItem> ofUnattachedSettings() {
-    return read.unattached().stream()
-        .filter(each -> !Collections.disjoint(each.modules(), transactional))
-        .map(
-            each ->
-                new Items(MainCheck.of(each.setting()))
-                    .notChecked(
-                        each.site(),
-                        "This may set %s, but no client is seen to get it."
-                            .formatted(each.setting().key()),
-                        "If production uses it, name the file or its rendered output under 'configuration' in .eoslint.yml."));
   }
 
   private Stream<CheckedItem> of(CoverageGap gap) {

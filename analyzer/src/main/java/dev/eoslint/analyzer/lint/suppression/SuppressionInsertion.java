@@ -100,7 +100,7 @@ public record SuppressionInsertion(int line, String beforeReason, String afterRe
           previousLine.endsWith("\\") && !FileKind.isDockerfile(path)
               ? Optional.empty()
               : Optional.of("#");
-      case JSON, GRADLE, MESSAGE_SCHEMA -> Optional.empty();
+      case JSON, GRADLE, MESSAGE_SCHEMA, OTHER_TEXT -> Optional.empty();
     };
   }
 

@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.source.SourceTree;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Finds the suppressions of a tree. */
 public record SuppressionReader(SourceTree sources) {
@@ -25,7 +26,7 @@ public record SuppressionReader(SourceTree sources) {
    */
   public List<Suppression> read(Collection<String> alsoIn) {
     // JSON has no comments, and its files can be large.
-    return sources.files().stream()
+    return Stream.concat(sources.files().stream(), sources.otherTexts().stream())
         .filter(file -> file.kind() != FileKind.JSON && file.kind() != FileKind.MESSAGE_SCHEMA)
         .filter(file -> file.matters() || alsoIn.contains(file.path()))
         .flatMap(file -> sources.derived(file, IN_FILE).stream())
@@ -42,7 +43,7 @@ public record SuppressionReader(SourceTree sources) {
       case YAML -> ConfigSuppressions.inYaml(text, ConfigReaders.yaml().read(text));
       case PROPERTIES ->
           ConfigSuppressions.inProperties(text, ConfigReaders.properties().read(text));
-      case SHELL, HOCON, DOTENV -> ConfigSuppressions.inShell(text);
+      case SHELL, HOCON, DOTENV, OTHER_TEXT -> ConfigSuppressions.inShell(text);
       case SQL, LUA -> ConfigSuppressions.inSql(text);
       case XML -> XmlSuppressions.in(text);
       case OTHER_JVM_SOURCE ->

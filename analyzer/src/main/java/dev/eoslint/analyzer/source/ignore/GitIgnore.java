@@ -3,7 +3,6 @@ package dev.eoslint.analyzer.source.ignore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /**
  * The rules of one {@code .gitignore} file.
@@ -46,23 +45,11 @@ public final class GitIgnore {
   Optional<Boolean> ignores(TreePath path, boolean folder) {
     for (int index = rules.size() - 1; index >= 0; index--) {
       Rule rule = rules.get(index);
-      if (rule.matches(path, depth, folder) && !(folder && hitsPackageByChance(rule, path))) {
+      if (rule.matches(path, depth, folder)) {
         return Optional.of(!rule.negated());
       }
     }
     return Optional.empty();
-  }
-
-  /**
-   * A rule such as {@code data/} or {@code logs} also matches a Java package of that name, which
-   * the build compiles and Git tracks once it is added. Only a rule for generated code means it.
-   */
-  private boolean hitsPackageByChance(Rule rule, TreePath path) {
-    String name = path.name(path.length() - 1);
-    return !name.startsWith("gen")
-        && IntStream.range(depth + 3, path.length())
-            .filter(end -> ("/" + path.start(end)).endsWith("/src/main/java"))
-            .anyMatch(end -> rule.matches(path.start(end - 3).child(name), depth, true));
   }
 
   private static Optional<Rule> rule(String line) {

@@ -3,13 +3,15 @@ package dev.eoslint.analyzer.source.ignore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The {@link GitIgnore} files that speak of one folder, from the root down. */
 public final class GitIgnores {
 
   /** No rules at all. */
   public static final GitIgnores NONE = new GitIgnores(List.of());
+
+  /** The rules inside an ignored folder. */
+  public static final GitIgnores ALL = NONE.with(GitIgnore.parse(0, "*"));
 
   private final List<GitIgnore> files;
 
@@ -26,20 +28,6 @@ public final class GitIgnores {
 
   /** Returns whether a path is ignored, provided that no folder above it is. */
   public boolean ignores(TreePath path, boolean folder) {
-    return matches(path, folder) && (folder || !isBaseConfiguration(path));
-  }
-
-  /**
-   * Teams ignore this file for its passwords, and still commit it or let CI write it. Either way it
-   * is in the jar and holds in every environment, unlike the file of a developer's own profile.
-   */
-  private static boolean isBaseConfiguration(TreePath path) {
-    return Stream.of("application", "config/application", "bootstrap")
-        .flatMap(name -> Stream.of(".properties", ".yml", ".yaml").map(name::concat))
-        .anyMatch(file -> ("/" + path).endsWith("/src/main/resources/" + file));
-  }
-
-  private boolean matches(TreePath path, boolean folder) {
     for (int index = files.size() - 1; index >= 0; index--) {
       Optional<Boolean> verdict = files.get(index).ignores(path, folder);
       if (verdict.isPresent()) {

@@ -1,0 +1,170 @@
+package dev.eoslint.analyzer.analysis;
+
+import dev.eoslint.analyzer.config.Stages;
+import dev.eoslint.analyzer.config.spring.SpringEnvironment;
+import dev.eoslint.analyzer.infra.deployment.Deployments;
+import dev.eoslint.analyzer.infra.deployment.Environment;
+import dev.eoslint.analyzer.model.ApplicationModule;
+import dev.eoslint.analyzer.model.Environments;
+import dev.eoslint.analyzer.project.Modules;
+import dev.eoslint.analyzer.source.SourceFile;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Tells whom a file that no application is seen to load may be meant for.
+ *
+ * @param withClients the modules that use Kafka
+ */
+record FileAudience(
+    Workspace workspace, Deployments deployments, Set<ApplicationModule> withClients) {
+  private static final Pattern ASIDE =
+      Pattern.compile(
+          "(?i)(?:^|/)(?:docs?|documentation|examples?|samples?|tests?|e2e|logs?|\\.run|\\.devcontainer)/");
+
+  private static final Pattern PIPELINE =
+      Pattern.compile(
+          "(?i)\\.github/|\\.circleci/|jenkinsfile|pipelines?\\.|(?<![a-z])ci(?![a-z])");
+
+  private static final Pattern DEPLOYS =
+      Pattern.compile("(?i)deploy|release|\\bprod(?:uction)?\\b|kubectl|helm|terraform");
+
+  /** Returns whether production may use a file. A pipeline that deploys nothing only runs tests. */
+  boolean mayBeForProduction(SourceFile file) {
+    String path = file.path().substring(workspace.modules().owning(file.path()).root().length());
+    if (ASIDE.matcher(path).find() && !Stages.isProduction(path)) {
+      return false;
+    } else if (PIPELINE.matcher(path).find()) {
+      return DEPLOYS.matcher(path).find() || workspace.configuration().text(file).mentions(DEPLOYS);
+    }
+    return Stages.isProduction(file.name())
+        || !(Environments.isDevelopment(file.name()) || Stages.isForDevelopment(path));
+  }
+
+  /** Returns whether a module serves files to other applications. */
+  boolean isConfigServer(ApplicationModule module) {
+    return workspace
+        .modules()
+        .dependenciesOf(module)
+        .contains("org.springframework.cloud:spring-cloud-config-server");
+  }
+
+  /**
+   * Returns the modules whose containers get the file, or else those that its path, the keys around
+   * the value or its text name, or else those of the project around it.
+   */
+  Set<ApplicationModule> of(SourceFile file, OutsideValue value) {
+    Set<ApplicationModule> meant = new LinkedHashSet<>();
+    applicationsOf(file, value)
+        .forEach(each -> meant.addAll(workspace.modules().deployedWith(each)));
+    value.name().ifPresent(name -> meant.retainAll(Set.of(name.module())));
+    return meant;
+  }
+
+  private List<ApplicationModule> applicationsOf(SourceFile file, OutsideValue value) {
+    Modules modules = workspace.modules();
+    List<ApplicationModule> receivers =
+        modules.all().stream()
+            .filter(
+                module ->
+                    deployments.environments().getOrDefault(module, List.of()).stream()
+                        .flatMap(Environment::sources)
+                        .anyMatch(file.path()::equals))
+            .toList();
+    if (!receivers.isEmpty()) {
+      return receivers;
+    }
+    ApplicationModule project = projectOf(file);
+    List<ApplicationModule> around = modules.all().stream().filter(project::includes).toList();
+    String written = value.assignment().name();
+    String keys =
+        written.substring(
+            0,
+            written.length()
+                - value
+                    .nameInApplication()
+                    .map(String::length)
+                    .orElse(written.length() - written.indexOf('.') - 1));
+    List<ApplicationModule> named =
+        namedIn(file.path().substring(project.root().length()) + "/" + keys, around);
+    if (!named.isEmpty()) {
+      return named;
+    } else if (written.startsWith("spring.") && isForAnotherClient(file, around)) {
+      return List.of();
+    }
+    List<ApplicationModule> mentioned =
+        value.name().isPresent()
+            ? List.of()
+            : namedIn(workspace.configuration().text(file).withoutComments().content(), around);
+    return mentioned.isEmpty() ? around : mentioned;
+  }
+
+  /**
+   * Returns the module of a file, or the project around one that only holds the files of others.
+   */
+  private ApplicationModule projectOf(SourceFile file) {
+    Modules modules = workspace.modules();
+    ApplicationModule owner = modules.owning(file.path());
+    return modules.withSources().contains(owner) && !isConfigServer(owner)
+        ? owner
+        : Stream.concat(Stream.of(owner), modules.enclosing(owner).stream())
+            .filter(each -> withClients.stream().anyMatch(each::includes))
+            .findFirst()
+            .orElse(owner);
+  }
+
+  /** A config server's folder has a file for each application, also for those kept elsewhere. */
+  private boolean isForAnotherClient(SourceFile file, List<ApplicationModule> around) {
+    String stem = Stages.wordsOf(file.name()).get(0);
+    return !SpringEnvironment.reads(file.name())
+        && !Stages.isStage(stem)
+        && workspace.configuration().ofKind(file.kind()).stream()
+            .anyMatch(
+                other ->
+                    other.folder().equals(file.folder())
+                        && !namedIn(other.name(), around).isEmpty());
+  }
+
+  /**
+   * Returns the applications that a text names. {@code orders-audit} does not name {@code orders}.
+   */
+  private List<ApplicationModule> namedIn(String text, List<ApplicationModule> among) {
+    Modules modules = workspace.modules();
+    List<ApplicationModule> applications =
+        among.stream()
+            .filter(
+                each ->
+                    (modules.applications().contains(each) || modules.isService(each))
+                        && !isConfigServer(each))
+            .toList();
+    List<String> names =
+        applications.stream()
+            .flatMap(each -> each.names().stream())
+            .filter(name -> !name.isEmpty())
+            .sorted(Comparator.comparingInt(String::length).reversed())
+            .toList();
+    Set<String> found =
+        Pattern.compile(
+                names.stream()
+                    .map(name -> Pattern.quote(plain(name)))
+                    .collect(Collectors.joining("|", "(?<![a-z0-9])(?:", ")(?![a-z0-9])")))
+            .matcher(plain(text))
+            .results()
+            .map(MatchResult::group)
+            .collect(Collectors.toSet());
+    return applications.stream()
+        .filter(each -> each.names().stream().map(FileAudience::plain).anyMatch(found::contains))
+        .toList();
+  }
+
+  private static String plain(String name) {
+    return name.toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+}

@@ -1,0 +1,31 @@
+package dev.eoslint.analyzer.lint.account;
+
+import dev.eoslint.analyzer.analysis.UnattachedSetting;
+import dev.eoslint.analyzer.model.ApplicationModule;
+import dev.eoslint.analyzer.model.MainSetting;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Accounts for the settings that lie outside the jar, in files and on servers that were not read.
+ */
+record OutsideItems(List<UnattachedSetting> unattached) {
+  /** Returns one item for each place. An id from outside can make its module transactional. */
+  Stream<CheckedItem> all(Set<ApplicationModule> transactional) {
+    Set<ApplicationModule> possible = new HashSet<>(transactional);
+    unattached.stream()
+        .filter(
+            each -> each.setting() == MainSetting.TRANSACTIONAL_ID && !each.onlyInTransactions())
+        .forEach(each -> possible.addAll(each.modules()));
+    return unattached.stream()
+        .filter(
+            each -> !each.onlyInTransactions() || !Collections.disjoint(each.modules(), possible))
+        .map(
+            each ->
+                new Items(MainCheck.of(each.setting()))
+                    .notChecked(each.site(), each.reason(), each.step()));
+  }
+}
