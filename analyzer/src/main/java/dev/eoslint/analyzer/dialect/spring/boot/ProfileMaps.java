@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -52,7 +53,14 @@ public final class ProfileMaps {
         ? map
         : map.with(
             SERVERS,
-            new ConfigMap.Entry(AbstractValue.opaque(), site, BootSettings.SERVERS, false));
+            new ConfigMap.Entry(
+                AbstractValue.opaque(),
+                site,
+                BootSettings.SERVERS,
+                false,
+                false,
+                false,
+                Optional.of(AbstractValue.known("localhost:9092", site))));
   }
 
   /** Returns what {@code KafkaProperties} puts for the keys that {@code config} lacks. */
