@@ -196,6 +196,12 @@ final class FailOnUncheckedTest {
     Call.Outcome outcome = project.run(OPTION, "audit");
     assertThat(outcome.exitCode()).isZero();
     assertThat(outcome.err()).contains("found no Kafka transactions");
+
+    project.write(
+        "audit/src/main/resources/application.properties", "spring.config.import=configserver:");
+    assertThat(project.run(OPTION, "audit").err())
+        .contains("may turn Kafka transactions on")
+        .doesNotContain("found no Kafka transactions");
   }
 
   private Call cached(Path cache, Path jar) {

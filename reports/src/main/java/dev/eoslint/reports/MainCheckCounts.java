@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.lint.account.CheckedItem;
 import dev.eoslint.analyzer.lint.account.CheckedItem.Outcome;
 import dev.eoslint.analyzer.lint.account.MainCheck;
 import dev.eoslint.analyzer.lint.account.MainCheckAccount;
+import dev.eoslint.analyzer.model.CoverageGap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +22,11 @@ final class MainCheckCounts {
     MainCheckAccount account = result.coverage().mainChecks();
     if (account.items().isEmpty()) {
       return account.surveyed() && result.summary().usesKafka()
-          ? Optional.of("Main checks: found no Kafka transactions to check in these files.")
+          ? Optional.of(
+              result.coverage().gaps().stream()
+                      .anyMatch(gap -> gap.kind() == CoverageGap.Kind.UNKNOWN_SETTING)
+                  ? "Main checks: none, but settings that were not read may turn Kafka transactions on."
+                  : "Main checks: found no Kafka transactions to check in these files.")
           : Optional.empty();
     }
     return Optional.of(

@@ -164,7 +164,12 @@ public final class ApplicationReader {
             module -> launches(moduleFiles.treeOf(List.of(module)), dialects, notices));
     KafkaApplication application = models.linked(models.all());
     UntiedConfiguration untied =
-        new UntiedConfiguration(workspace, deployments, application, sources);
+        new UntiedConfiguration(
+            workspace,
+            deployments,
+            application,
+            sources,
+            units.stream().flatMap(unit -> unit.endpoints().stream()).distinct().toList());
 
     notices.addAll(sources.notices());
     notices.addAll(stated.notes());

@@ -1,19 +1,21 @@
 package dev.eoslint.analyzer.analysis;
 
-import dev.eoslint.analyzer.infra.deployment.ServedConfiguration;
 import dev.eoslint.analyzer.config.AttachedFile.Loading;
 import dev.eoslint.analyzer.config.ConfigDocument;
 import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.Stages;
 import dev.eoslint.analyzer.config.spring.RemoteSources;
 import dev.eoslint.analyzer.config.spring.SpringEnvironment;
+import dev.eoslint.analyzer.coverage.Endpoint;
 import dev.eoslint.analyzer.infra.deployment.Deployments;
 import dev.eoslint.analyzer.infra.deployment.Environment;
 import dev.eoslint.analyzer.infra.deployment.PackagedSettings;
-import dev.eoslint.analyzer.kafka.ClientRole;
+import dev.eoslint.analyzer.infra.deployment.ServedConfiguration;
 import dev.eoslint.analyzer.model.ApplicationModule;
+import dev.eoslint.analyzer.model.Client;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.MainSetting;
+import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.project.Modules;
 import dev.eoslint.analyzer.source.FileKind;
@@ -29,7 +31,11 @@ import java.util.stream.Stream;
  * Finds the applications that show no transactional id, and get settings from a server whose files
  * are out of view. One property there turns transactions on.
  */
-record UnseenServers(Workspace workspace, Deployments deployments, KafkaApplication application) {
+record UnseenServers(
+    Workspace workspace,
+    Deployments deployments,
+    KafkaApplication application,
+    List<Endpoint> endpoints) {
   /** Returns one place for each such application, other than those of {@code accounted}. */
   List<UnattachedSetting> except(Set<ApplicationModule> accounted) {
     Modules modules = workspace.modules();
@@ -43,33 +49,54 @@ record UnseenServers(Workspace workspace, Deployments deployments, KafkaApplicat
     }
     PackagedSettings packaged = new PackagedSettings(workspace.configuration(), modules);
     ServedConfiguration served = new ServedConfiguration(workspace.configuration(), modules);
-return open.stream()
+    return open.stream()
         .flatMap(
             module ->
-                importOf(module, packaged).filter(any -> !served.isInViewFor(module) && !hasServedFiles(module)).stream()
+                importOf(module, packaged)
+                    .filter(any -> !served.isInViewFor(module) && !hasServedFiles(module))
+                    .stream()
                     .map(
                         site ->
                             new UnattachedSetting(
                                 MainSetting.TRANSACTIONAL_ID,
                                 site,
                                 Set.of(module),
-                                false,
+                                !sends(modules.deployedWith(module)),
                                 "This gets settings from a server whose files were not read, so whether the application uses Kafka transactions is not known.",
                                 "Name the file that the server gives production under 'configuration' in .eoslint.yml, or with --configuration.")))
         .toList();
   }
 
-  /** Returns whether a client takes settings from outside the code, and no producer has an id. */
+  /**
+   * Returns whether no producer has an id, and one takes settings from outside the code. Where none
+   * is seen, a consumer shows whether Boot makes the clients.
+   */
   private boolean mayGetId(List<ApplicationModule> parts) {
-    return application.producers().stream()
-            .noneMatch(each -> parts.contains(each.module()) && !each.identities().isEmpty())
-        && application.clients().stream()
-            .filter(client -> parts.contains(client.module()))
-            .flatMap(client -> client.configs().stream())
+    List<Producer> producers = ofModules(application.producers(), parts);
+    List<? extends Client> telling =
+        producers.isEmpty() ? ofModules(application.consumers(), parts) : producers;
+    return producers.stream().allMatch(each -> each.identities().isEmpty())
+        && (telling.isEmpty()
+            ? sends(parts)
+            : telling.stream()
+                .flatMap(client -> client.configs().stream())
+                .anyMatch(config -> config.naming().isPresent() || !config.complete()));
+  }
+
+  /** Returns whether there is a send. Without one, nobody has a reason to turn transactions on. */
+  private boolean sends(List<ApplicationModule> parts) {
+    return !ofModules(application.producers(), parts).isEmpty()
+        || endpoints.stream()
             .anyMatch(
-                config ->
-                    config.role() != ClientRole.STREAMS
-                        && (config.naming().isPresent() || !config.complete()));
+                each ->
+                    !each.role().consumes()
+                        && each.broker() == Endpoint.Broker.KAFKA
+                        && parts.contains(workspace.modules().owning(each.site().file())));
+  }
+
+  private static <T extends Client> List<T> ofModules(
+      List<T> clients, List<ApplicationModule> parts) {
+    return clients.stream().filter(each -> parts.contains(each.module())).toList();
   }
 
   private Optional<Site> importOf(ApplicationModule module, PackagedSettings packaged) {

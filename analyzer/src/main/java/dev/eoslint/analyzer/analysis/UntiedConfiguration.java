@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.config.Stages;
 import dev.eoslint.analyzer.config.microprofile.MicroProfileConfig;
 import dev.eoslint.analyzer.config.spring.ProfileActivation;
 import dev.eoslint.analyzer.config.spring.SpringEnvironment;
+import dev.eoslint.analyzer.coverage.Endpoint;
 import dev.eoslint.analyzer.infra.deployment.Deployments;
 import dev.eoslint.analyzer.infra.deployment.Environment;
 import dev.eoslint.analyzer.infra.deployment.StatedFile;
@@ -63,7 +64,8 @@ final class UntiedConfiguration {
       Workspace workspace,
       Deployments deployments,
       KafkaApplication application,
-      SourceTree sources) {
+      SourceTree sources,
+      List<Endpoint> endpoints) {
     this.workspace = workspace;
     this.deployments = deployments;
     this.application = application;
@@ -71,7 +73,10 @@ final class UntiedConfiguration {
         new FileAudience(
             workspace,
             deployments,
-            application.clients().stream().map(Client::module).collect(Collectors.toSet()));
+            Stream.concat(
+                    application.clients().stream().map(Client::module),
+                    endpoints.stream().map(each -> workspace.modules().owning(each.site().file())))
+                .collect(Collectors.toSet()));
     this.values =
         new OutsideValues(
             workspace.configuration(),
@@ -81,7 +86,7 @@ final class UntiedConfiguration {
         .filter(audience::mayBeForProduction)
         .forEach(this::search);
     this.servers =
-        new UnseenServers(workspace, deployments, application)
+        new UnseenServers(workspace, deployments, application, endpoints)
             .except(
                 open.values().stream()
                     .flatMap(List::stream)

@@ -44,7 +44,8 @@ public record Endpoint(
     /** An annotation that has a framework implement a type with sends. */
     CLIENT;
 
-    boolean consumes() {
+    /** Returns whether it reads records rather than sends them. */
+    public boolean consumes() {
       return switch (this) {
         case POLL, SHARE_POLL, SOURCE, LISTENER, INJECTED_STREAM, CONTAINER -> true;
         case SEND, REPLY, OUTGOING, CLIENT -> false;

@@ -28,9 +28,7 @@ public final class PackagedSettings {
         Stream.of(FileKind.YAML, FileKind.PROPERTIES)
             .flatMap(kind -> files.ofKind(kind).stream())
             .filter(
-                file ->
-                    SpringEnvironment.reads(file.path())
-                        && file.folder().endsWith("resources"))
+                file -> SpringEnvironment.reads(file.path()) && file.folder().endsWith("resources"))
             .collect(Collectors.groupingBy(file -> modules.owning(file.path())));
   }
 

@@ -62,8 +62,16 @@ public final class ServedConfiguration {
   /** Returns whether the folder of a client's server is in view, even if it has no file for it. */
   public boolean isInViewFor(ApplicationModule client) {
     return serverOf(client).stream()
-        .anyMatch(server -> foldersOf(server, nameOf(client)).stream()
-            .anyMatch(folder -> all.stream().anyMatch(file -> file.folder().equals(folder) && !packaged.filesOf(server).contains(file))));
+        .anyMatch(
+            server ->
+                foldersOf(server, nameOf(client)).stream()
+                    .anyMatch(
+                        folder ->
+                            all.stream()
+                                .anyMatch(
+                                    file ->
+                                        file.folder().equals(folder)
+                                            && !packaged.filesOf(server).contains(file))));
   }
 
   private Optional<ApplicationModule> serverOf(ApplicationModule client) {
