@@ -4,7 +4,6 @@ import dev.eoslint.analyzer.config.Assignment;
 import dev.eoslint.analyzer.config.placeholder.InstanceUniqueNames;
 import dev.eoslint.analyzer.model.MainSetting;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -27,7 +26,8 @@ record OutsideValue(MainSetting setting, Assignment assignment, Optional<Feeding
   private static final Pattern LEVEL_OF_DATABASE =
       Pattern.compile("(?i).*(?:serializable|repeatable|snapshot|read ).*|\\d");
 
-  private static final Set<String> NO_VALUE = Set.of("", "null", "~", "{", "[");
+  /** Nothing, or a structure as in a schema, which is no expression of a template. */
+  private static final Pattern NO_VALUE = Pattern.compile("|null|~|\\[.*|\\{(?!\\{).*");
 
   private static final Pattern EXPRESSION =
       Pattern.compile("\\$\\{[^}]*+|\\$\\([^)]*+|\\$\\w++|\\{\\{[^}]*+|%[Hi]\\b");
@@ -54,7 +54,9 @@ record OutsideValue(MainSetting setting, Assignment assignment, Optional<Feeding
                 each.setting != MainSetting.ISOLATION_LEVEL
                     || !LEVEL_OF_DATABASE.matcher(assignment.value()).matches())
         .filter(
-            each -> each.nameInApplication().isPresent() || !NO_VALUE.contains(assignment.value()));
+            each ->
+                each.nameInApplication().isPresent()
+                    || !NO_VALUE.matcher(assignment.value()).matches());
   }
 
   /** Returns the end of its name under which an application takes it as it is, if there is one. */

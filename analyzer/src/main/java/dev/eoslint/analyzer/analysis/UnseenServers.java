@@ -109,7 +109,8 @@ record UnseenServers(
                     FeedingName.letters(each.getKey())
                         .equals(FeedingName.letters(RemoteSources.IMPORT)))
             .map(Map.Entry::getValue)
-            .filter(value -> value.textByDefault().filter(RemoteSources::namesServer).isPresent())
+            .filter(
+                value -> RemoteSources.namesServer(value.textByDefault().orElseGet(value::display)))
             .flatMap(value -> value.innermostOrigin().stream());
     // With a bootstrap file, the client asks its default address without any property.
     Stream<Site> ofBootstrap =

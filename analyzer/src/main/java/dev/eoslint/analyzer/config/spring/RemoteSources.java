@@ -2,7 +2,6 @@ package dev.eoslint.analyzer.config.spring;
 
 import dev.eoslint.analyzer.config.ConfigDocument;
 import dev.eoslint.analyzer.config.ConfigEntry;
-import dev.eoslint.analyzer.config.placeholder.Placeholders;
 import dev.eoslint.analyzer.knowledge.DataTable;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -18,7 +17,7 @@ public final class RemoteSources {
 
   private static final Pattern SERVER =
       Pattern.compile(
-          "(?:^|,)\\s*+(?:optional:)?+(?!file:|classpath|configtree:|env:)[a-z][a-z-]++:");
+          "(?:^|,)\\s*+(?:\\$\\{[\\w.-]++:)?+(?:optional:)?+(?!file:|classpath|configtree:|env:)[a-z][a-z-]++:");
 
   private RemoteSources() {}
 
@@ -27,16 +26,11 @@ public final class RemoteSources {
     return Stream.concat(
         document.entries().stream()
             .filter(entry -> SpringNames.same(IMPORT, entry.key().split("\\[", 2)[0]))
-            .filter(
-                entry ->
-                    Placeholders.parse(entry.value(), entry.site())
-                        .textByDefault()
-                        .filter(RemoteSources::namesServer)
-                        .isPresent()),
+            .filter(entry -> namesServer(entry.value())),
         configuredIn(document));
   }
 
-  /** Returns whether one of the locations of an import is neither a file nor a folder. */
+  /** Returns whether a location of an import, or its default, is neither a file nor a folder. */
   public static boolean namesServer(String locations) {
     return SERVER.matcher(locations).find();
   }
