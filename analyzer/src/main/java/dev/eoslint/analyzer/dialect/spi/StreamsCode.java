@@ -6,10 +6,12 @@ import java.util.Set;
 
 /** Tells the settings of a Kafka Streams application from those that are left over. */
 public final class StreamsCode {
-  /** No topology is built or started without one of these. */
+  /**
+   * No topology is built or started without one of these. Spring's annotation alone only makes an
+   * empty builder.
+   */
   private static final Set<String> NAMES =
       Set.of(
-          "EnableKafkaStreams",
           "GlobalKTable",
           "KStream",
           "KTable",
