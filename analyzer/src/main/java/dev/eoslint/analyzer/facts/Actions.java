@@ -65,7 +65,8 @@ public final class Actions {
         path,
         of.basis(),
         of.declarableType(),
-        failsOnRetry);
+        failsOnRetry,
+        of.grounds());
   }
 
   /** Returns the calls of {@code inner} after those that it shares with {@code outer}. */

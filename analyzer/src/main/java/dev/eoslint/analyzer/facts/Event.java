@@ -107,8 +107,15 @@ public record Event(int order, What what, Site site, Frame frame, List<Frame> st
    *
    * @param place where it is declared
    */
-  public record Attached(Site place, String reason, String remedy, Matters matters)
-      implements What {}
+  public record Attached(
+      Site place, String reason, String remedy, Matters matters, Optional<String> work)
+      implements What {
+
+    /** Creates one that can skip a call or hide its failure, and has no effect of its own. */
+    public Attached(Site place, String reason, String remedy, Matters matters) {
+      this(place, reason, remedy, matters, Optional.empty());
+    }
+  }
 
   /** When something that is {@link Attached} leaves a gap. */
   public enum Matters {

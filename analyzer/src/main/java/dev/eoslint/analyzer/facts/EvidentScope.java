@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.Site;
 import java.util.List;
 
 /**
@@ -20,6 +21,9 @@ public record EvidentScope(Transaction transaction, List<CallStep> path)
     boolean stands();
 
     void add(Effect effect);
+
+    /** Returns its begin, or the send that needs it. */
+    Site site();
   }
 
   /** Adds an effect to such a transaction around it, and returns whether there is one. */

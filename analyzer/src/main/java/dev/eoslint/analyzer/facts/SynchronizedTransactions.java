@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.facts;
 
 import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionScope;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -64,7 +65,26 @@ public final class SynchronizedTransactions {
     return scope;
   }
 
+  /**
+   * Returns the sites of those boundaries in which a send has opened a transaction in any
+   * execution.
+   */
+  public List<Site> beginsAmong(List<TransactionBoundary> boundaries) {
+    return boundaries.stream()
+        .filter(
+            boundary -> opened.keySet().stream().map(Place::boundary).anyMatch(boundary::equals))
+        .map(TransactionBoundary::site)
+        .toList();
+  }
+
   private List<Place> placesAround(Frame frame) {
+    return boundariesAround(frame).stream()
+        .map(boundary -> new Place(facts.execution(), boundary))
+        .toList();
+  }
+
+  /** Returns the transactions of other managers in which a send of this code would open one. */
+  public static List<TransactionBoundary> boundariesAround(Frame frame) {
     Transactions around = Transactions.around(frame);
     if (!around.kafka().isEmpty()
         || around.boundary().filter(SynchronizedTransactions::isOpen).isEmpty()) {
@@ -73,7 +93,6 @@ public final class SynchronizedTransactions {
     return frame
         .scopes(TransactionBoundary.class)
         .filter(SynchronizedTransactions::isOpen)
-        .map(boundary -> new Place(facts.execution(), boundary))
         .toList();
   }
 

@@ -45,6 +45,7 @@ import dev.eoslint.analyzer.model.RedundantWait;
 import dev.eoslint.analyzer.model.RepeatedSend;
 import dev.eoslint.analyzer.model.ReplyContainer;
 import dev.eoslint.analyzer.model.Resend;
+import dev.eoslint.analyzer.model.SenderEffect;
 import dev.eoslint.analyzer.model.Sending;
 import dev.eoslint.analyzer.model.ShareConsumer;
 import dev.eoslint.analyzer.model.ShareUse;
@@ -278,7 +279,8 @@ public final class ModelAssembly {
             facts.seen(TopicSource.class),
             facts.seen(UnreadCall.class),
             facts.seen(ConstantId.class),
-            facts.seen(SwitchedOffCall.class)));
+            facts.seen(SwitchedOffCall.class),
+            facts.seen(SenderEffect.class)));
   }
 
   private ProducerCall call(ProducerCallFact seen) {

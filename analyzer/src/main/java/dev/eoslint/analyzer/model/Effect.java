@@ -18,6 +18,7 @@ import java.util.Optional;
  *     empty if it is not known, or is a general client whose arguments decide what it does
  * @param failsOnRetry whether a repetition violates a unique key, and nothing in view turns that
  *     into a success
+ * @param grounds what shows that a repetition is harmless without any guard
  */
 public record Effect(
     Site site,
@@ -29,13 +30,40 @@ public record Effect(
     List<CallStep> path,
     Basis basis,
     Optional<String> declarableType,
-    boolean failsOnRetry)
+    boolean failsOnRetry,
+    @Internal Optional<PassGrounds.OfCall> grounds)
     implements Action {
 
   /** Copies the lists. */
   public Effect {
     evidence = List.copyOf(evidence);
     path = List.copyOf(path);
+  }
+
+  /** Creates an effect without grounds of its own. */
+  public Effect(
+      Site site,
+      EffectKind kind,
+      String call,
+      Repetition repetition,
+      String reason,
+      List<IdempotencyEvidence> evidence,
+      List<CallStep> path,
+      Basis basis,
+      Optional<String> declarableType,
+      boolean failsOnRetry) {
+    this(
+        site,
+        kind,
+        call,
+        repetition,
+        reason,
+        evidence,
+        path,
+        basis,
+        declarableType,
+        failsOnRetry,
+        Optional.empty());
   }
 
   /** Creates an effect that fails on a retry only if it is an insert without any guard. */

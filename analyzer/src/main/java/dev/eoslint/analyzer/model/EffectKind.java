@@ -65,6 +65,12 @@ public enum EffectKind {
     return this == ENTITY || this == DOCUMENT || this == MESSAGE || this == FILE;
   }
 
+  /** Returns whether it is a request to another service, which an idempotency key can protect. */
+  @Internal
+  public boolean isRequest() {
+    return this == HTTP || this == REMOTE_CALL || this == PAYMENT;
+  }
+
   /** Returns what fails together with it. */
   public FailureDomain domain() {
     return domain;

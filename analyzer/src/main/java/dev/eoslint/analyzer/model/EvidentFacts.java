@@ -9,9 +9,10 @@ public record EvidentFacts(
     List<TopicSource> topics,
     List<UnreadCall> unreadCalls,
     List<ConstantId> constantIds,
-    List<SwitchedOffCall> switchedOff) {
+    List<SwitchedOffCall> switchedOff,
+    List<SenderEffect> senderEffects) {
   static final EvidentFacts NONE =
-      new EvidentFacts(List.of(), List.of(), List.of(), List.of(), List.of());
+      new EvidentFacts(List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
 
   /** Copies the lists. */
   public EvidentFacts {
@@ -20,5 +21,6 @@ public record EvidentFacts(
     unreadCalls = List.copyOf(unreadCalls);
     constantIds = List.copyOf(constantIds);
     switchedOff = List.copyOf(switchedOff);
+    senderEffects = List.copyOf(senderEffects);
   }
 }

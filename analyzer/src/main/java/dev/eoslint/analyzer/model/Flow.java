@@ -121,6 +121,12 @@ public record Flow(
                 fact == Claim.Commit.IN_TRANSACTION || fact == Claim.Confirmation.IN_TRANSACTION);
   }
 
+  /** Returns whether it commits its offsets in a transaction, so that an abort repeats its work. */
+  @Internal
+  public boolean commitsInTransaction() {
+    return claims.stream().anyMatch(claim -> claim.fact() == Claim.Commit.IN_TRANSACTION);
+  }
+
   /**
    * The part that a flow plays in a plug-in of Kafka Connect.
    *

@@ -11,9 +11,22 @@ import java.util.Optional;
  * @param domain the system that remembers, when it is a memory of its own; empty when the effect
  *     itself carries the evidence or when the system is not known
  * @param kind how it guards
+ * @param grounds what a main check can pass on. Evidence that rests on a name, or on a value of
+ *     unknown origin, is accepted without any
  */
 public record IdempotencyEvidence(
-    Site site, String description, boolean accepted, Optional<FailureDomain> domain, Kind kind) {
+    Site site,
+    String description,
+    boolean accepted,
+    Optional<FailureDomain> domain,
+    Kind kind,
+    @Internal Optional<PassGrounds.OfCall> grounds) {
+
+  /** Creates evidence that gives no grounds. */
+  public IdempotencyEvidence(
+      Site site, String description, boolean accepted, Optional<FailureDomain> domain, Kind kind) {
+    this(site, description, accepted, domain, kind, Optional.empty());
+  }
 
   /** Creates evidence of no particular kind. */
   public IdempotencyEvidence(
@@ -29,6 +42,12 @@ public record IdempotencyEvidence(
   /** Creates evidence of a kind that the effect itself carries. */
   public IdempotencyEvidence(Site site, String description, boolean accepted, Kind kind) {
     this(site, description, accepted, Optional.empty(), kind);
+  }
+
+  /** Returns the same evidence with these grounds. */
+  @Internal
+  public IdempotencyEvidence giving(PassGrounds.OfCall proven) {
+    return new IdempotencyEvidence(site, description, accepted, domain, kind, Optional.of(proven));
   }
 
   /** The ways to guard an effect. Later releases may add more. */

@@ -80,9 +80,7 @@ public sealed interface PassGrounds {
     /** It inserts rows after deleting those of an earlier attempt. */
     REPLACES_ROWS("The delete matches all inserted rows."),
     /** It runs only after the Kafka transaction has committed. */
-    AFTER_COMMIT("A crash after the commit may lose the call."),
-    /** It consumes no record, and an abort rolls its database transaction back. */
-    ROLLED_BACK("The caller does not repeat a request that has succeeded.");
+    AFTER_COMMIT("A call that a crash after the commit loses is not needed.");
 
     private final String assumption;
 

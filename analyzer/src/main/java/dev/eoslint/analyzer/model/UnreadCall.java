@@ -1,10 +1,30 @@
 package dev.eoslint.analyzer.model;
 
+import java.util.List;
+
 /**
- * A call in a Kafka transaction whose code was not followed, and that may have an effect.
+ * Code in a Kafka transaction that was not followed, and that may have an effect.
  *
  * @param reason a sentence on why it was not followed
  * @param inProcess whether its receiver and its use show it to read, compute or fill memory
+ * @param transactions the begins of the transactions around it, as far as they are known
  */
 @Internal
-public record UnreadCall(Site site, String reason, String remedy, boolean inProcess) {}
+public record UnreadCall(
+    Site site, String reason, String remedy, boolean inProcess, List<Site> transactions) {
+
+  /** Copies the begins. */
+  public UnreadCall {
+    transactions = List.copyOf(transactions);
+  }
+
+  /** Creates a call whose transaction is not known. */
+  public UnreadCall(Site site, String reason, String remedy, boolean inProcess) {
+    this(site, reason, remedy, inProcess, List.of());
+  }
+
+  /** Returns the same call in the transactions that have these begins. */
+  public UnreadCall in(List<Site> begins) {
+    return new UnreadCall(site, reason, remedy, inProcess, begins);
+  }
+}

@@ -15,6 +15,7 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Suspect;
 import dev.eoslint.analyzer.pipeline.call.CallDefaults;
 import dev.eoslint.analyzer.pipeline.decision.Decision;
+import dev.eoslint.analyzer.pipeline.evidence.AttachedWork;
 import dev.eoslint.analyzer.pipeline.evidence.BlindSpots;
 import dev.eoslint.analyzer.pipeline.evidence.DeadBranches;
 import dev.eoslint.analyzer.pipeline.evidence.Effects;
@@ -214,6 +215,7 @@ record FlowAnalysis(
       flow.note(hazards.ofWhole(code));
     }
     BlindSpots.addAttached(code);
+    new AttachedWork(code, facts).record();
     flow.note(search.grounds().ofWhole());
     search.pipeline().map(SearchGrounds::ofUncommitted).ifPresent(flow::note);
   }

@@ -19,6 +19,7 @@ import dev.eoslint.analyzer.pipeline.call.ClientCalls;
 import dev.eoslint.analyzer.pipeline.call.CommandEffects;
 import dev.eoslint.analyzer.pipeline.call.Commands;
 import dev.eoslint.analyzer.pipeline.call.FlowSemantics;
+import dev.eoslint.analyzer.pipeline.call.UnreadCalls;
 import dev.eoslint.analyzer.pipeline.call.UnseenCalls;
 import dev.eoslint.analyzer.source.Deferred;
 import java.util.List;
@@ -59,13 +60,16 @@ public final class FlowDialect implements Dialect {
     ClientFallbacks fallbacks = new ClientFallbacks(module);
     Commands commands = new Commands(defaults, facts);
     CommandEffects effects = new CommandEffects(commands);
+    UnseenCalls unseen = new UnseenCalls(defaults);
+    UnreadCalls unread = new UnreadCalls(facts, unseen, commands);
     FlowSemantics semantics =
         new FlowSemantics(
             facts,
             new CallRoles(facts, fallbacks),
             new ClientCalls(facts),
-            new UnseenCalls(defaults),
-            commands);
+            unseen,
+            commands,
+            unread);
     RetryProxies retries = new RetryProxies(facts);
     facts.flows().adviseWith(retries);
     Attachments attachments =
@@ -86,6 +90,7 @@ public final class FlowDialect implements Dialect {
         new FlowAnalysis(
                 facts, defaults, new ClassPathHint(module), module.demand(), module.progress())
             .run();
+        unread.finish();
       }
     };
   }

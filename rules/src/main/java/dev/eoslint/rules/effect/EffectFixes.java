@@ -75,10 +75,6 @@ enum EffectFixes {
         : FOR_RECORD;
   }
 
-  static boolean takesKey(EffectKind kind) {
-    return kind == EffectKind.HTTP || kind == EffectKind.REMOTE_CALL || kind == EffectKind.PAYMENT;
-  }
-
   String of(Effect effect) {
     String id = "the " + subject + " id";
     // Under the id alone, all but one of the writes or requests of an event would be dropped.
@@ -87,7 +83,7 @@ enum EffectFixes {
                 .formatted(subject, effect.kind().domain().remembers() ? "saves" : "makes")
             + choiceOfId;
     // The caller of a library has no hand on the request that it builds.
-    if (takesKey(effect.kind()) && effect.site().library().isPresent()) {
+    if (effect.kind().isRequest() && effect.site().library().isPresent()) {
       return "Pass an idempotency key if the library takes one. Otherwise store %s after the call and skip known ids, which makes duplicates rare."
               .formatted(id)
           + choice

@@ -1,7 +1,6 @@
 package dev.eoslint.rules.effect;
 
 import dev.eoslint.analyzer.model.CallStep;
-import dev.eoslint.analyzer.model.Claim;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.EvidentTransaction;
@@ -108,10 +107,7 @@ public final class ExternalEffectInTransaction implements Rule {
             .map(Effect::site)
             .collect(Collectors.toSet());
     return application.flows().stream()
-        .filter(
-            flow ->
-                flow.claims().stream()
-                    .anyMatch(claim -> claim.fact() == Claim.Commit.IN_TRANSACTION))
+        .filter(Flow::commitsInTransaction)
         .flatMap(
             flow ->
                 flow.effects().stream()

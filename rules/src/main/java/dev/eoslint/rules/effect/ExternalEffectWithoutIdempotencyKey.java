@@ -20,6 +20,7 @@ import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
+import dev.eoslint.analyzer.rule.SettingsEntry;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.hazard.HazardText;
 import dev.eoslint.rules.hazard.ProvenHarms;

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.model.Effect.Basis;
 import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.SideWork;
+import dev.eoslint.analyzer.rule.BusinessCalls;
 import dev.eoslint.analyzer.rule.Mitigation;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Severity;
@@ -61,7 +62,7 @@ public record RepeatedEffects(String where, String cause) {
 
   private Problem unguarded(Effect effect) {
     String fault =
-        !EffectFixes.takesKey(effect.kind())
+        !effect.kind().isRequest()
             ? "is not idempotent"
             : effect.evidence().isEmpty()
                 ? "has no idempotency key"

@@ -26,15 +26,17 @@ public record Aspects(JavaProject project, Interception interception) {
   /**
    * Code that runs around the methods that it may apply to.
    *
+   * @param works whether it may have an effect of its own
    * @param around gives its {@code @Around} advice for a method that it certainly applies to
    */
   public record Aspect(
       Site site,
       String name,
+      boolean works,
       Predicate<Callee> mayApply,
       Function<Callee, Optional<MethodSymbol>> around) {
-    Aspect(Site site, String name, Predicate<Callee> mayApply) {
-      this(site, name, mayApply, callee -> Optional.empty());
+    Aspect(Site site, String name, boolean works, Predicate<Callee> mayApply) {
+      this(site, name, works, mayApply, callee -> Optional.empty());
     }
   }
 
@@ -62,6 +64,7 @@ public record Aspects(JavaProject project, Interception interception) {
               new Aspect(
                   declared.nameSite(),
                   method.displayName(),
+                  works(method),
                   callee -> new Pointcut(method, callee, 0).of(annotation) != Pointcut.Match.NO,
                   callee ->
                       Optional.of(method)
@@ -73,6 +76,10 @@ public record Aspects(JavaProject project, Interception interception) {
         }
       }
     }
+  }
+
+  private boolean works(MethodSymbol advice) {
+    return !interception.onlyObserves(advice, /* around= */ false);
   }
 
   /** A CDI interceptor applies where one of its own annotations, the binding, stands. */
@@ -90,6 +97,7 @@ public record Aspects(JavaProject project, Interception interception) {
                     new Aspect(
                         method.declaration().nameSite(),
                         method.displayName(),
+                        works(method),
                         callee -> hasAny(callee, bindings))));
   }
 
@@ -110,6 +118,7 @@ public record Aspects(JavaProject project, Interception interception) {
                     new Aspect(
                         advisor.site(),
                         advisor.simpleName(),
+                        /* works= */ true,
                         callee ->
                             named.isEmpty() || hasAny(callee, named) || isAny(callee, named))));
   }

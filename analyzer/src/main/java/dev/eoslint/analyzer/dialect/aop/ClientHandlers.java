@@ -51,6 +51,7 @@ public record ClientHandlers(JavaProject project) {
                 new Aspects.Aspect(
                     handler.site(),
                     "the error handler of " + kind.client(),
+                    /* works= */ false,
                     callee -> kind.types().matches(callee.types().get(0))));
   }
 

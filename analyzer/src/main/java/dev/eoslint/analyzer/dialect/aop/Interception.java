@@ -106,7 +106,9 @@ public record Interception(HarmlessLibraries libraries) {
   }
 
   private boolean isIdle(Expression.Call call, MethodSymbol in, Set<MethodSymbol> seen) {
-    return receiversOf(call, call.scope(), in).allMatch(type -> isIdle(type, call.name(), seen));
+    // A chain is judged by its first link, but this one can hand out any client.
+    return !call.name().equals("getBean")
+        && receiversOf(call, call.scope(), in).allMatch(type -> isIdle(type, call.name(), seen));
   }
 
   /** A chain of calls is judged by its first link. */

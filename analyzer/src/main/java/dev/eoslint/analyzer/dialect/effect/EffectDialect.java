@@ -1,9 +1,11 @@
 package dev.eoslint.analyzer.dialect.effect;
 
+import dev.eoslint.analyzer.dialect.aop.Interception;
 import dev.eoslint.analyzer.dialect.effect.call.EffectPlacement;
 import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
 import dev.eoslint.analyzer.dialect.effect.call.StoreSetup;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
+import dev.eoslint.analyzer.dialect.effect.catalogue.HarmlessLibraries;
 import dev.eoslint.analyzer.dialect.effect.guard.StoreLog;
 import dev.eoslint.analyzer.dialect.effect.guard.StoredReads;
 import dev.eoslint.analyzer.dialect.effect.http.GeneratedClients;
@@ -12,6 +14,7 @@ import dev.eoslint.analyzer.dialect.effect.http.RequestInterceptors;
 import dev.eoslint.analyzer.dialect.effect.mapper.MapperFiles;
 import dev.eoslint.analyzer.dialect.effect.persistence.CqlBuilders;
 import dev.eoslint.analyzer.dialect.effect.persistence.DatabaseTransactions;
+import dev.eoslint.analyzer.dialect.effect.persistence.EntityCallbacks;
 import dev.eoslint.analyzer.dialect.effect.persistence.EntityMappings;
 import dev.eoslint.analyzer.dialect.effect.persistence.EntityWrites;
 import dev.eoslint.analyzer.dialect.effect.persistence.JooqFields;
@@ -33,6 +36,7 @@ import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.engine.spi.CompositeSemantics;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
+import dev.eoslint.analyzer.source.Deferred;
 import dev.eoslint.analyzer.symbols.JavaProject;
 import java.util.List;
 import java.util.Optional;
@@ -42,6 +46,7 @@ import java.util.function.Supplier;
 /** Calls that reach outside Kafka: requests, database writes, mail. */
 public final class EffectDialect implements Dialect {
   private final Supplier<Catalogue> catalogue;
+  private final Deferred<HarmlessLibraries> harmless = new Deferred<>(HarmlessLibraries::load);
 
   /** Takes the table of library calls, with the clients that the settings declare. */
   public EffectDialect(Supplier<Catalogue> catalogue) {
@@ -81,7 +86,7 @@ public final class EffectDialect implements Dialect {
   }
 
   /** What libraries do outside Kafka: requests, database writes, mail, key-value stores. */
-  private static LibrarySemantics libraries(
+  private LibrarySemantics libraries(
       EffectReporter reporter, TableKeys keys, ModuleContext module, Catalogue catalogue) {
     JavaProject project = module.project();
     Function<String, Optional<KafkaVersion>> versions = module.dependencies()::version;
@@ -89,7 +94,9 @@ public final class EffectDialect implements Dialect {
     StatementExecutions executions = new StatementExecutions(reporter);
     MapperFiles files = new MapperFiles(project);
     EntityMappings mappings = new EntityMappings(catalogue, keys);
-    LoadedEntities loaded = new LoadedEntities(mappings, reporter);
+    EntityCallbacks callbacks =
+        new EntityCallbacks(project, module.facts(), new Interception(harmless.get()));
+    LoadedEntities loaded = new LoadedEntities(mappings, reporter, callbacks);
     InterfaceClients clients = new InterfaceClients(catalogue, reporter, interceptors);
     MapperStatements statements = new MapperStatements(catalogue, executions, files);
     return new CompositeSemantics(
@@ -105,7 +112,7 @@ public final class EffectDialect implements Dialect {
             new GrpcStubs(project, catalogue, reporter, interceptors),
             new MessageBuilders(project),
             new MyBatisPlus(catalogue, statements, executions),
-            new EntityWrites(catalogue, reporter, mappings, loaded),
+            new EntityWrites(catalogue, reporter, mappings, loaded, callbacks),
             new MapStructMappers(mappings),
             new ModelMappers(mappings),
             new PropertyCopies(mappings),

@@ -105,6 +105,11 @@ final class SpanRun implements EvidentScope.Transaction {
   }
 
   @Override
+  public Site site() {
+    return span.call().site();
+  }
+
+  @Override
   public boolean stands() {
     if (span.kind() == Span.Kind.AFTER_BEGIN) {
       return true;

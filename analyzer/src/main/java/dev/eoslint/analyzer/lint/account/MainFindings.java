@@ -11,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -19,9 +18,11 @@ import java.util.stream.Stream;
 
 /** The findings of the four checks, by the places that they speak of. */
 final class MainFindings {
+  private static final String DEFEATED_CHECK_RULE = "external-effect-without-idempotency-key";
+
   private final Map<Place, List<Finding>> byOwnPlace = new LinkedHashMap<>();
   private final Map<Place, List<Finding>> byRelatedPlace = new HashMap<>();
-  private final Set<Site> ofAnyRule;
+  private final Map<Site, List<Finding>> ofAnyRule;
 
   record Place(MainCheck check, Site site) {}
 
@@ -29,8 +30,8 @@ final class MainFindings {
     this.ofAnyRule =
         findings.stream()
             .filter(MainFindings::fails)
-            .map(Finding::site)
-            .collect(Collectors.toSet());
+            .sorted()
+            .collect(Collectors.groupingBy(Finding::site));
     findings.stream()
         .sorted()
         .forEach(
@@ -68,7 +69,16 @@ final class MainFindings {
 
   /** Returns whether a rule of any kind has a warning or error at a place. */
   boolean hasAnyAt(Site site) {
-    return ofAnyRule.contains(site);
+    return ofAnyRule.containsKey(site);
+  }
+
+  /**
+   * Returns the warnings of the rule that reports a call whose duplicate check lets a retry pass.
+   */
+  List<Finding> warningsOfRepeat(Site call) {
+    return ofAnyRule.getOrDefault(call, List.of()).stream()
+        .filter(finding -> finding.rule().equals(DEFEATED_CHECK_RULE))
+        .toList();
   }
 
   /** Returns the most severe finding at a place, or else the most severe one that points to it. */

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.lint.account;
 
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.MainSetting;
 import dev.eoslint.analyzer.model.PassGrounds;
@@ -58,13 +59,37 @@ record StreamsItems(KafkaApplication application, EffectItems effects) {
                             PassGrounds.OfSetting.SET_BY_STREAMS,
                             "Under exactly-once, Kafka Streams sets %s itself."
                                 .formatted(setting.key()))),
-        effects.of(
-            guarantee,
-            application.streams().steps().stream()
-                .filter(step -> step.module().equals(streams.module()))
-                .flatMap(step -> step.actions().stream())
-                .filter(Effect.class::isInstance)
-                .map(Effect.class::cast)
-                .toList()));
+        effects.of(guarantee, effectsOf(streams, application).toList()));
+  }
+
+  /** Returns the effects of all such applications. */
+  static Stream<Effect> effectsOf(KafkaApplication application) {
+    return application.streams().applications().stream()
+        .filter(streams -> guaranteeOf(streams).isPresent())
+        .flatMap(streams -> effectsOf(streams, application));
+  }
+
+  private static Stream<Effect> effectsOf(
+      StreamsApplication streams, KafkaApplication application) {
+    return application.streams().steps().stream()
+        .filter(step -> step.module().equals(streams.module()))
+        .flatMap(step -> step.actions().stream())
+        .filter(Effect.class::isInstance)
+        .map(Effect.class::cast)
+        .filter(effect -> !EffectItems.isProvenRead(effect));
+  }
+
+  /** Returns the entries of the topologies for which a setting asks for exactly-once. */
+  static Stream<Site> topologiesUnder(Site guarantee, KafkaApplication application) {
+    return application.streams().applications().stream()
+        .filter(streams -> guaranteeOf(streams).equals(Optional.of(guarantee)))
+        .flatMap(
+            streams ->
+                application.flows().stream()
+                    .filter(
+                        flow ->
+                            flow.origin().kind() == Flow.Kind.TOPOLOGY
+                                && flow.module().equals(streams.module())))
+        .map(Flow::entry);
   }
 }

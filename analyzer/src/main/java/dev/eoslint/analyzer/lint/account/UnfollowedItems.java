@@ -18,12 +18,14 @@ import java.util.stream.Stream;
 final class UnfollowedItems {
   private final ReadApplication read;
   private final Modules modules;
+  private final List<CheckedItem> followed;
   private final Set<ApplicationModule> transactional = new HashSet<>();
   private final Set<ApplicationModule> withId = new HashSet<>();
 
   /** Takes the items of the model. */
   UnfollowedItems(ReadApplication read, List<CheckedItem> followed) {
     this.read = read;
+    this.followed = followed;
     this.modules = read.units().modules();
     read.application().producers().stream()
         .filter(each -> !each.identities().isEmpty())
@@ -55,16 +57,22 @@ final class UnfollowedItems {
             .map(Endpoint::site)
             .filter(unreached::contains)
             .toList();
-    return Stream.of(
-            new OutsideItems(read.unattached()).all(transactional),
-            new UnfollowedIds(read, withId).all(sends),
-            gaps.stream()
-                .filter(gap -> transactional.contains(moduleOf(gap.site())))
-                .flatMap(this::of),
-            gaps.stream()
-                .filter(gap -> !transactional.isEmpty() && mayHideReader(gap))
-                .map(new Items(MainCheck.ISOLATION_LEVEL)::notChecked))
-        .flatMap(Function.identity());
+    List<CoverageGap> ofTransactional =
+        gaps.stream().filter(gap -> transactional.contains(moduleOf(gap.site()))).toList();
+    List<CheckedItem> items =
+        Stream.of(
+                new OutsideItems(read.unattached()).all(transactional),
+                new UnfollowedIds(read, withId).all(sends),
+                ofTransactional.stream().flatMap(this::of),
+                gaps.stream()
+                    .filter(gap -> !transactional.isEmpty() && mayHideReader(gap))
+                    .map(new Items(MainCheck.ISOLATION_LEVEL)::notChecked))
+            .flatMap(Function.identity())
+            .toList();
+    return Stream.concat(
+        items.stream(),
+        new ModuleGaps(ofTransactional, modules)
+            .beside(Stream.concat(followed.stream(), items.stream()).toList()));
   }
 
   /** A module without transactions can still read what another writes in them. */
@@ -92,6 +100,7 @@ final class UnfollowedItems {
           INTERNAL_ERROR,
           BUDGET_EXHAUSTED ->
           Stream.of(Items.EFFECTS.notChecked(gap));
+      // Those of a pipeline keep its calls and settings from passing, and ModuleGaps has the rest.
       case UNSEEN_CODE, ANALYSIS_LIMIT, UNKNOWN_SETTING, UNDECIDED, UNSUPPORTED_VERSION ->
           Stream.empty();
     };

@@ -184,7 +184,8 @@ public final class Attachments implements CallObserver, FrameworkModel {
         "Calls of this pipeline may pass through '%s', which can have side effects of its own, skip a call or hide its failure."
             .formatted(aspect.name()),
         "Review that it only observes, and passes every failure on.",
-        Event.Matters.ALWAYS);
+        Event.Matters.ALWAYS,
+        Optional.of("The aspect '%s'".formatted(aspect.name())).filter(any -> aspect.works()));
   }
 
   private static Event.Attached of(Mark mark) {
@@ -199,7 +200,8 @@ public final class Attachments implements CallObserver, FrameworkModel {
         caches
             ? "Check that a cached answer skips no write, send or duplicate check."
             : "Review that it does not skip or repeat the call, or hide its failure.",
-        caches ? Event.Matters.AROUND_WORK : Event.Matters.ALWAYS);
+        caches ? Event.Matters.AROUND_WORK : Event.Matters.ALWAYS,
+        Optional.of("The code of @" + name).filter(any -> !caches && !mark.in().isInterface()));
   }
 
   /** An annotation of the project does what its own annotations do. */

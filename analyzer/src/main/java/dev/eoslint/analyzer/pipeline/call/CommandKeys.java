@@ -76,9 +76,10 @@ final class CommandKeys {
               name ->
                   keys.add(
                       IdempotencyKey.of(
-                          "the key '%s'".formatted(name),
-                          wrappedRandom(code).orElse(value),
-                          call)));
+                              "the key '%s'".formatted(name),
+                              wrappedRandom(code).orElse(value),
+                              call)
+                          .agreedIf(false)));
       Draft request = new CallObjects(call).draftOf(value).orElseGet(Draft::empty);
       if (request.body().isEmpty() && value.text().isEmpty()) {
         request.body(value);
@@ -96,7 +97,8 @@ final class CommandKeys {
               "the partition and offset of the record",
               ValueOrigins.of(Origin.RECORD),
               call.site(),
-              IdempotencyEvidence.Kind.OTHER));
+              IdempotencyEvidence.Kind.OTHER,
+              /* agreed= */ false));
     }
     return keys;
   }

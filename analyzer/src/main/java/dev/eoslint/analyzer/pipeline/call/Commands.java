@@ -38,14 +38,25 @@ public record Commands(CallDefaults defaults, FactCollector facts) {
   }
 
   Role roleOf(UnfollowedCall call) {
-    if (call.reason() != UnfollowedCall.Reason.NOT_IN_VIEW
-        || call.type()
+    return isUnknown(call) && KafkaTransactions.surround(call.state(), call.frame())
+        ? guess(call)
+        : Role.NONE;
+  }
+
+  /** Returns the role that a call has if it turns out to be in a transaction. */
+  Role roleInTransaction(UnfollowedCall call) {
+    return isUnknown(call) ? guess(call) : Role.NONE;
+  }
+
+  private boolean isUnknown(UnfollowedCall call) {
+    return call.reason() == UnfollowedCall.Reason.NOT_IN_VIEW
+        && call.type()
             .map(JavaType::name)
             .filter(type -> type.startsWith("java.") || defaults.isUnderstood(type))
-            .isPresent()
-        || !KafkaTransactions.surround(call.state(), call.frame())) {
-      return Role.NONE;
-    }
+            .isEmpty();
+  }
+
+  private Role guess(UnfollowedCall call) {
     OutwardCall outward = UnseenCalls.outward(call, true, false);
     if (defaults.unlisted(outward).filter(row -> row != Unlisted.ACTS).isPresent()
         || defaults.fillsOwnCollection(outward)

@@ -38,7 +38,8 @@ public record FlowSemantics(
     CallRoles roles,
     ClientCalls clients,
     UnseenCalls unseen,
-    Commands commands)
+    Commands commands,
+    UnreadCalls unread)
     implements CallObserver, FrameworkModel, FlowTracker {
 
   @Override
@@ -118,7 +119,7 @@ public record FlowSemantics(
           .ifPresent(what -> trace.add(what, call.site(), call.frame()));
       HandedCode.hookOf(call).ifPresent(what -> trace.add(what, call.site(), call.frame()));
     }
-    new UnreadCalls(unseen, commands).of(call).ifPresent(facts::see);
+    unread.add(call);
     if (unseen.writesDatabase(call)) {
       trace.add(Basic.DATABASE_WRITE, call.site(), call.arguments(), call.state(), call.frame());
     }

@@ -39,9 +39,14 @@ final class HandedCode {
     for (AbstractValue argument : call.arguments()) {
       for (HeapObject object : call.state().objects(argument, HeapObject.class)) {
         if (object instanceof HeapObject.Closure closure) {
-          add(closure.code().site(), () -> works(closure), call, found);
+          add(closure.code().site(), true, () -> works(closure), call, found);
         } else if (object instanceof HeapObject.Instance instance && !onlyLooks(call)) {
-          add(instance.type().declaration().site(), () -> works(instance.type()), call, found);
+          add(
+              instance.type().declaration().site(),
+              instance.type().isLocal(),
+              () -> works(instance.type()),
+              call,
+              found);
         }
       }
     }
@@ -70,7 +75,15 @@ final class HandedCode {
     return Guess.INSPECTING_METHOD.matches(call.method()) || Reporting.isReport(call.method());
   }
 
-  private void add(Site code, BooleanSupplier works, Invocation call, List<Event.Attached> found) {
+  /**
+   * Takes whether the code is written for this call. An object of a named class is most often data.
+   */
+  private void add(
+      Site code,
+      boolean inline,
+      BooleanSupplier works,
+      Invocation call,
+      List<Event.Attached> found) {
     if (working.computeIfAbsent(code, unknown -> works.getAsBoolean())) {
       found.add(
           new Event.Attached(
@@ -78,7 +91,9 @@ final class HandedCode {
               "This code is given to '%s' and may have side effects, but it is not known when it runs."
                   .formatted(call.method()),
               "If it writes or sends anything that must not be lost, call it directly or wait for it.",
-              Event.Matters.UNLESS_RUN));
+              Event.Matters.UNLESS_RUN,
+              Optional.of("The code that is given to '%s'".formatted(call.method()))
+                  .filter(any -> inline)));
     }
   }
 

@@ -1,27 +1,108 @@
 package dev.eoslint.analyzer.pipeline.call;
 
 import dev.eoslint.analyzer.dialect.effect.idempotency.KafkaTransactions;
+import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.UnfollowedCall;
 import dev.eoslint.analyzer.facts.Event;
+import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.facts.SynchronizedTransactions;
+import dev.eoslint.analyzer.facts.TransactionBoundary;
+import dev.eoslint.analyzer.model.Claim;
+import dev.eoslint.analyzer.model.Grounds;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.UnreadCall;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
-/** Describes the calls in transactions that were not followed, so that each gets an outcome. */
-record UnreadCalls(UnseenCalls unseen, Commands commands) {
+/** Records the calls in transactions that were not followed, so that each gets an outcome. */
+public final class UnreadCalls {
+  private final FactCollector facts;
+  private final UnseenCalls unseen;
+  private final Commands commands;
+
+  /** The calls in database transactions, where a later send may open a Kafka transaction. */
+  private final Set<InDatabase> waiting = new LinkedHashSet<>();
 
   /**
-   * A topology need not be transactional, and a call inside a jar is judged where the application
-   * enters it.
+   * The calls in topologies and tasks, which an abort repeats if their pipeline is transactional.
    */
-  Optional<UnreadCall> of(UnfollowedCall call) {
-    if (!KafkaTransactions.surround(call.state(), call.frame())
-        || call.frame().isIn(KafkaTransactions.Topology.class)
-        || call.site().library().isPresent()) {
-      return Optional.empty();
+  private final Map<Site, UnreadCall> outside = new HashMap<>();
+
+  private record InDatabase(UnreadCall call, List<TransactionBoundary> boundaries) {}
+
+  public UnreadCalls(FactCollector facts, UnseenCalls unseen, Commands commands) {
+    this.facts = facts;
+    this.unseen = unseen;
+    this.commands = commands;
+  }
+
+  /**
+   * Records a call if it may have an effect in a transaction. A call inside a jar is judged where
+   * the application enters it.
+   */
+  void add(UnfollowedCall call) {
+    Frame frame = call.frame();
+    boolean inTopology = frame.isIn(KafkaTransactions.Topology.class);
+    if (call.site().library().isPresent()) {
+      return;
+    } else if (!inTopology && KafkaTransactions.surround(call.state(), frame)) {
+      describe(call)
+          .map(unread -> unread.in(KafkaTransactions.beginsAround(call.state(), frame)))
+          .ifPresent(facts::see);
+      return;
     }
+    if (inTopology || frame.detachments() > 0) {
+      describe(call)
+          .ifPresent(
+              unread ->
+                  outside.merge(
+                      call.site(), unread, (one, other) -> one.inProcess() ? other : one));
+    }
+    List<TransactionBoundary> boundaries = SynchronizedTransactions.boundariesAround(frame);
+    if (!boundaries.isEmpty()) {
+      describe(call).ifPresent(unread -> waiting.add(new InDatabase(unread, boundaries)));
+    }
+  }
+
+  /** Records the calls whose transaction is only known once all pipelines have been analyzed. */
+  public void finish() {
+    facts.flows().all().stream()
+        .filter(
+            flow ->
+                flow.claims().stream()
+                    .anyMatch(claim -> claim.fact() == Claim.Commit.IN_TRANSACTION))
+        .forEach(
+            flow ->
+                flow.unseenWork().gaps().stream()
+                    .flatMap(gap -> callOf(gap).stream())
+                    .forEach(call -> facts.see(call.in(List.of(flow.entry())))));
+    for (InDatabase each : waiting) {
+      List<Site> begins = facts.synchronizedTransactions().beginsAmong(each.boundaries());
+      if (!begins.isEmpty()) {
+        facts.see(each.call().in(begins));
+      }
+    }
+  }
+
+  /**
+   * Returns the call that a gap is about: one outside the transaction, or one whose handlers were
+   * not followed.
+   */
+  private Optional<UnreadCall> callOf(Grounds.Gap gap) {
+    return gap.kind() == Grounds.GapKind.ANALYSIS_LIMIT && gap.site().library().isEmpty()
+        ? Optional.of(
+            new UnreadCall(gap.site(), gap.reason(), gap.remedy(), /* inProcess= */ false))
+        : Optional.ofNullable(outside.get(gap.site()));
+  }
+
+  private Optional<UnreadCall> describe(UnfollowedCall call) {
     return unseen
         .describe(call, /* command= */ false)
         .filter(
@@ -42,7 +123,7 @@ record UnreadCalls(UnseenCalls unseen, Commands commands) {
   }
 
   private boolean staysInProcess(UnfollowedCall call) {
-    return commands.roleOf(call) == Commands.Role.HARMLESS
+    return commands.roleInTransaction(call) == Commands.Role.HARMLESS
         && !commands.targetOf(call).isExternal()
         && call.type().flatMap(JavaType::symbol).filter(TypeSymbol::isInterface).isEmpty();
   }

@@ -63,7 +63,8 @@ public record BlindSpots(FlowCode code, Search search, FlowFacts flows, ClassPat
             () -> code.flow().leavesOpen(attached.place(), attached.reason(), attached.remedy()));
   }
 
-  private static boolean matters(Event.Attached attached, Event event, FlowCode code) {
+  /** Returns whether attached code leaves the verdict open. */
+  static boolean matters(Event.Attached attached, Event event, FlowCode code) {
     return switch (attached.matters()) {
       case ALWAYS -> true;
       case NEVER -> false;

@@ -18,6 +18,7 @@ import dev.eoslint.analyzer.model.FailureDomain;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Grounds.Doubt;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
+import dev.eoslint.analyzer.model.PassGrounds;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.pipeline.program.Accesses;
 import dev.eoslint.analyzer.pipeline.program.FlowCode;
@@ -86,12 +87,13 @@ public record Effects(FlowCode code, Search search, FlowFacts flows) {
                       effect.site(),
                       effect.path(),
                       new IdempotencyEvidence(
-                          check,
-                          "what is stored with a finished record keeps it from running again",
-                          true,
-                          check.equals(effect.site()) && effect.failsOnRetry()
-                              ? IdempotencyEvidence.Kind.REJECTING_INSERT
-                              : IdempotencyEvidence.Kind.OTHER)));
+                              check,
+                              "what is stored with a finished record keeps it from running again",
+                              true,
+                              check.equals(effect.site()) && effect.failsOnRetry()
+                                  ? IdempotencyEvidence.Kind.REJECTING_INSERT
+                                  : IdempotencyEvidence.Kind.OTHER)
+                          .giving(PassGrounds.OfCall.DUPLICATE_CHECK)));
     }
 
     afterOffsets(event)
@@ -101,7 +103,10 @@ public record Effects(FlowCode code, Search search, FlowFacts flows) {
                     effect.site(),
                     effect.path(),
                     new IdempotencyEvidence(
-                        callback, "it runs only after the Kafka transaction has committed", true)));
+                            callback,
+                            "it runs only after the Kafka transaction has committed",
+                            true)
+                        .giving(PassGrounds.OfCall.AFTER_COMMIT)));
 
     if (code.isTransactional() && !code.onlyProduces()) {
       new BlockedRetries(code, search).addTo(flows.withGuard(effect), event, flows);
@@ -247,10 +252,7 @@ public record Effects(FlowCode code, Search search, FlowFacts flows) {
   }
 
   private boolean isInKafkaTransaction(Event event) {
-    return event.frame().isIn(ScopeFact.class)
-        || (code.has(begin -> begin.calls("beginTransaction") && begin.order() < event.order())
-            && code.has(
-                commit -> commit.calls("commitTransaction") && commit.order() > event.order()));
+    return event.frame().isIn(ScopeFact.class) || code.beginBefore(event).isPresent();
   }
 
   private static Optional<Effect> effectOf(Event event) {

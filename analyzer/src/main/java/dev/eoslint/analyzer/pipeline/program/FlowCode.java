@@ -190,4 +190,13 @@ public final class FlowCode {
         .filter(Delivery.ErrorHandler::afterRollback)
         .isPresent();
   }
+
+  /** Returns the last {@code beginTransaction()} before an event, if a commit follows the event. */
+  public Optional<Event> beginBefore(Event event) {
+    return events(begin -> begin.calls("beginTransaction") && begin.order() < event.order())
+        .reduce((earlier, later) -> later)
+        .filter(
+            any ->
+                has(commit -> commit.calls("commitTransaction") && commit.order() > event.order()));
+  }
 }

@@ -14,6 +14,7 @@ import dev.eoslint.analyzer.model.Effect.Basis;
 import dev.eoslint.analyzer.model.Effect.Repetition;
 import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
+import dev.eoslint.analyzer.model.PassGrounds;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
 import java.util.LinkedHashMap;
@@ -47,6 +48,8 @@ public final class Draft {
   private static final String ACCUMULATES = "accumulates";
   private static final String CONDITION = "condition";
   private static final String CONDITION_KIND = "condition kind";
+  private static final String CONDITION_GROUNDS = "condition grounds";
+
   private static final String DEFERRED = "deferred effect";
   private static final String DEFERRED_REASON = "deferred reason";
   private static final String DEFERRED_BASIS = "deferred basis";
@@ -163,12 +166,16 @@ public final class Draft {
     return write
         .carrying(keys(call))
         .guardedBy(
-            condition()
-                .filter(any -> !hasKey())
-                .map(
-                    condition ->
-                        new IdempotencyEvidence(
-                            call.site(), condition, true, kind(CONDITION_KIND))));
+            condition().filter(any -> !hasKey()).map(condition -> guard(condition, call.site())));
+  }
+
+  private IdempotencyEvidence guard(String condition, Site call) {
+    IdempotencyEvidence guard =
+        new IdempotencyEvidence(call, condition, true, kind(CONDITION_KIND));
+    return text(CONDITION_GROUNDS)
+        .map(PassGrounds.OfCall::valueOf)
+        .map(guard::giving)
+        .orElse(guard);
   }
 
   /** Says that something about it is not seen. */
@@ -252,6 +259,13 @@ public final class Draft {
     place.text().ifPresent(text -> attributes.put(PARAMETER + text, value));
   }
 
+  /** Returns the names or places of its parameters. */
+  public Stream<String> parameterNames() {
+    return attributes.keySet().stream()
+        .filter(name -> name.startsWith(PARAMETER))
+        .map(name -> name.substring(PARAMETER.length()));
+  }
+
   /** Sets the first parameter that has no value yet. */
   public void nextParameter(AbstractValue value) {
     int place = 1;
@@ -324,6 +338,16 @@ public final class Draft {
   public void condition(String description, IdempotencyEvidence.Kind kind) {
     attributes.put(CONDITION_KIND, CallObjects.constant(kind.name()));
     attributes.put(CONDITION, AbstractValue.of(Value.known(description)));
+    attributes.remove(CONDITION_GROUNDS);
+  }
+
+  /** Takes a guard for its condition, with the grounds that it gives. */
+  public void condition(IdempotencyEvidence guard) {
+    condition(guard.description(), guard.kind());
+    guard
+        .grounds()
+        .ifPresent(
+            grounds -> attributes.put(CONDITION_GROUNDS, CallObjects.constant(grounds.name())));
   }
 
   public void dropCondition() {
@@ -367,7 +391,7 @@ public final class Draft {
       judged.evidence().stream()
           .filter(IdempotencyEvidence::accepted)
           .findFirst()
-          .ifPresent(guard -> condition(guard.description(), guard.kind()));
+          .ifPresent(this::condition);
     }
   }
 

@@ -18,8 +18,9 @@ import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.DatabaseCommit;
 import dev.eoslint.analyzer.model.Effect;
-import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.FailureDomain;
+import dev.eoslint.analyzer.model.SenderEffect;
+import dev.eoslint.analyzer.model.Site;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -35,9 +36,6 @@ import java.util.function.Supplier;
  */
 public final class EffectPlacement {
 
-  private static final Set<EffectKind> REQUESTS =
-      Set.of(EffectKind.HTTP, EffectKind.REMOTE_CALL, EffectKind.PAYMENT);
-
   private final FactCollector facts;
 
   private final Map<Effect, Set<ScopeFact>> writtenIn = new HashMap<>();
@@ -45,6 +43,11 @@ public final class EffectPlacement {
 
   public EffectPlacement(FactCollector facts) {
     this.facts = facts;
+  }
+
+  /** Returns whether the running code has got a record. */
+  boolean consumes() {
+    return facts.trace().consumes();
   }
 
   /** Says that an effect happens, before all evidence on it is known. */
@@ -68,34 +71,56 @@ public final class EffectPlacement {
         enclosed ? List.of() : KafkaTransactions.open(invocation.state(), frame);
     List<PipelineFact> pipelines =
         enclosed || !transactions.isEmpty() ? List.of() : pollLoops(invocation.state(), frame);
-    boolean undone = rollsBackWithKafka(invocation, frame);
+    List<Site> undoing = undoing(invocation, frame);
     Supplier<Optional<ScopeFact>> opened = facts.synchronizedTransactions().around(frame);
     pending.add(
         () ->
             verdict
                 .get()
-                .filter(action -> !(undone && isOfDatabase(action)))
-                .ifPresent(
-                    action ->
-                        opened
-                            .get()
-                            .filter(any -> belongsToTransaction(action, frame))
-                            .ifPresentOrElse(
-                                scope -> addTo(scope, action, frame),
-                                () -> add(action, frame, transactions, pipelines))));
+                .filter(action -> !isUndone(action, undoing) && !joins(opened.get(), action, frame))
+                .ifPresent(action -> add(action, frame, transactions, pipelines)));
+  }
+
+  /** Returns whether the abort of these transactions rolls an action back, and notes it if so. */
+  private boolean isUndone(Action action, List<Site> undoing) {
+    if (undoing.isEmpty() || !(action instanceof Effect effect) || !isOfDatabase(effect)) {
+      return false;
+    }
+    undoing.forEach(begin -> facts.see(new SenderEffect(effect, begin, true)));
+    return true;
   }
 
   /**
-   * Without a record that comes again, the method is an ordinary transaction of the database: its
-   * writes roll back, and only a request to another service needs a key for the caller's retry.
+   * Adds an action to the transaction that a send has opened, and returns whether it belongs to it.
    */
-  private static boolean belongsToTransaction(Action action, Frame frame) {
-    return action instanceof Effect effect
-        && (frame.isIn(PipelineFact.class) || REQUESTS.contains(effect.kind()));
+  private boolean joins(Optional<ScopeFact> opened, Action action, Frame frame) {
+    if (opened.isEmpty() || !(action instanceof Effect effect)) {
+      return false;
+    }
+    ScopeFact transaction = opened.get();
+    Effect inside = (Effect) Actions.withPath(effect, transaction.pathFrom(frame.path()));
+    if (belongsToTransaction(effect, frame)) {
+      transaction.add(inside);
+      return true;
+    }
+    facts.see(new SenderEffect(inside, transaction.begin(), joinsDatabase(effect, frame)));
+    return false;
   }
 
-  private static void addTo(ScopeFact transaction, Action action, Frame frame) {
-    transaction.add(Actions.withPath(action, transaction.pathFrom(frame.path())));
+  /** Returns whether the manager of a database transaction covers an effect. */
+  private static boolean joinsDatabase(Effect effect, Frame frame) {
+    return isOfDatabase(effect)
+        || (effect.kind().domain() == FailureDomain.NOSQL_DATABASE
+            && frame.type().project().mentions("MongoTransactionManager"));
+  }
+
+  /**
+   * Returns whether the rules judge an effect in a transaction that a send has opened. Without a
+   * record that comes again, the method is an ordinary transaction of the database: its writes roll
+   * back, and only a request to another service needs a key for the caller's retry.
+   */
+  private static boolean belongsToTransaction(Effect effect, Frame frame) {
+    return frame.isIn(PipelineFact.class) || effect.kind().isRequest();
   }
 
   /**
@@ -127,23 +152,26 @@ public final class EffectPlacement {
   }
 
   /**
-   * If an abort rolls the database back too, only the redelivery of a record repeats a write to it.
+   * Returns the begins of the transactions whose abort rolls the database back too. Then only the
+   * redelivery of a record repeats a write to it.
    */
-  private boolean rollsBackWithKafka(Invocation write, Frame repeating) {
-    return !repeating.isIn(PipelineFact.class)
-        && (JointRollback.isChained(repeating)
-            || (!facts.trace().consumes() && JointRollback.encloses(write)));
+  private List<Site> undoing(Invocation write, Frame repeating) {
+    boolean rollsBack =
+        !repeating.isIn(PipelineFact.class)
+            && (JointRollback.isChained(repeating)
+                || (!facts.trace().consumes() && JointRollback.encloses(write)));
+    return rollsBack ? KafkaTransactions.beginsAround(write.state(), repeating) : List.of();
   }
 
-  private static boolean isOfDatabase(Action action) {
-    return action instanceof Effect effect
-        && effect.kind().domain() == FailureDomain.RELATIONAL_DATABASE;
+  private static boolean isOfDatabase(Effect effect) {
+    return effect.kind().domain() == FailureDomain.RELATIONAL_DATABASE;
   }
 
   /** Adds an effect to the transactions around a call, and leaves the verdicts as they are. */
   void placeInTransactions(Supplier<Effect> verdict, Invocation call) {
     Frame frame = repeating(call.state(), call.frame());
-    if (rollsBackWithKafka(call, frame) && isOfDatabase(verdict.get())) {
+    List<Site> undoing = undoing(call, frame);
+    if (!undoing.isEmpty() && isUndone(verdict.get(), undoing)) {
       return;
     } else if (frame.isIn(ScopeFact.class) || frame.isIn(KafkaTransactions.Topology.class)) {
       pending.add(() -> add(verdict.get(), frame, List.of(), List.of()));
@@ -152,12 +180,7 @@ public final class EffectPlacement {
       pending.add(() -> EvidentScope.take(verdict.get(), frame));
     } else {
       Supplier<Optional<ScopeFact>> opened = facts.synchronizedTransactions().around(frame);
-      pending.add(
-          () ->
-              opened
-                  .get()
-                  .filter(any -> belongsToTransaction(verdict.get(), frame))
-                  .ifPresent(scope -> addTo(scope, verdict.get(), frame)));
+      pending.add(() -> joins(opened.get(), verdict.get(), frame));
       for (InTransaction each : KafkaTransactions.open(call.state(), frame)) {
         pending.add(() -> each.scope().add(OpenTransactions.relativeTo(verdict.get(), each)));
       }

@@ -11,6 +11,7 @@ import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
 import dev.eoslint.analyzer.dialect.effect.idempotency.KafkaTransactions;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteJudge;
+import dev.eoslint.analyzer.dialect.effect.origin.CallerValues;
 import dev.eoslint.analyzer.engine.spi.CallObserver;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.model.CallStep;
@@ -84,7 +85,12 @@ public final class EffectReporter implements CallObserver {
 
   private Supplier<Effect> verdict(
       EffectKind kind, String call, WriteDescription write, Invocation invocation) {
-    Judgement judged = WriteJudge.judge(write, assurances(kind, invocation));
+    Judgement judged =
+        WriteJudge.judge(
+            placement.consumes()
+                ? write
+                : write.keyedBy(new CallerValues(invocation.frame()), invocation.site()),
+            assurances(kind, invocation));
     reported.add(invocation.site());
     if (judged.untraced()) {
       StoreLog.doubtsKey(invocation);
@@ -124,7 +130,8 @@ public final class EffectReporter implements CallObserver {
           path,
           withdrawn ? Basis.CODE : judged.basis(),
           declarable,
-          WriteJudge.failsOnRetry(site, repetition, evidence));
+          WriteJudge.failsOnRetry(site, repetition, evidence),
+          judged.grounds());
     };
   }
 

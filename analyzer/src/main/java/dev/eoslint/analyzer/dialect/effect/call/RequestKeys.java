@@ -57,7 +57,10 @@ public record RequestKeys(Draft draft) {
             draft
                 .body()
                 .flatMap(body -> inBody(body, call))
-                .map(key -> IdempotencyKey.of("the field '" + key.name() + "'", key.value(), call))
+                .map(
+                    key ->
+                        IdempotencyKey.of("the field '" + key.name() + "'", key.value(), call)
+                            .agreedIf(isAgreed(key.name(), call)))
                 .stream())
         .flatMap(keys -> keys)
         .toList();
@@ -98,7 +101,12 @@ public record RequestKeys(Draft draft) {
         header ? "the header '%s'".formatted(name) : name,
         origins,
         attribute(PLACE + kind + name).asValue().innermostOrigin().orElse(call.site()),
-        kind.equals(UNIQUE_ID) ? IdempotencyEvidence.Kind.OTHER : IdempotencyEvidence.Kind.KEY);
+        kind.equals(UNIQUE_ID) ? IdempotencyEvidence.Kind.OTHER : IdempotencyEvidence.Kind.KEY,
+        !header || isAgreed(name, call));
+  }
+
+  private static boolean isAgreed(String name, Invocation call) {
+    return IdempotencyNames.promisesDeduplication(name) || Declarations.at(call).isKey(name);
   }
 
   private AbstractValue attribute(String name) {

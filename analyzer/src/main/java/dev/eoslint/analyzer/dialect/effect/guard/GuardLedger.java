@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.engine.typestate.PathFact;
 import dev.eoslint.analyzer.facts.CallMeanings.Place;
 import dev.eoslint.analyzer.model.FailureDomain;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
+import dev.eoslint.analyzer.model.PassGrounds;
 import dev.eoslint.analyzer.model.Site;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -109,11 +110,12 @@ public final class GuardLedger {
     }
     IdempotencyEvidence evidence =
         new IdempotencyEvidence(
-            insert.site(),
-            "'%s' rejects a duplicate".formatted(call),
-            true,
-            store.domain(),
-            IdempotencyEvidence.Kind.REJECTING_INSERT);
+                insert.site(),
+                "'%s' rejects a duplicate".formatted(call),
+                true,
+                store.domain(),
+                IdempotencyEvidence.Kind.REJECTING_INSERT)
+            .giving(PassGrounds.OfCall.UNIQUE_KEY);
     insert.state().addFact(new Barrier(evidence));
     if (store.isRelational()) {
       UnitOfWork.around(insert.frame()).ifPresent(unit -> rolledBackBy.putIfAbsent(unit, evidence));
@@ -221,7 +223,30 @@ public final class GuardLedger {
     }
     return optional.test(check)
         ? rejected(found, "'%s' checks for a duplicate on one branch only".formatted(check.call()))
-        : found;
+        : isProven(check) ? found.giving(PassGrounds.OfCall.DUPLICATE_CHECK) : found;
+  }
+
+  /**
+   * Returns whether a check that seems to stop a retry is seen to. A store that is only named like
+   * an inbox shows nothing, and a claim that the successful path deletes again may be a lock.
+   */
+  private boolean isProven(Check check) {
+    if (check.store().domain().isEmpty()) {
+      return check.kind() == Check.Kind.CLAIM;
+    }
+    return switch (check.kind()) {
+      case CLAIM ->
+          writesAfter(check).stream()
+              .noneMatch(entry -> entry.followsSuccess && entry.write.kind() == Write.Kind.DELETE);
+      case LOOKUP, STATE_LOOKUP ->
+          writesAfter(check).stream()
+                  .map(entry -> entry.write.kind() == Write.Kind.DELETE)
+                  .distinct()
+                  .count()
+              == 1;
+      case UNTRACKED -> true;
+      case UNSEEN_LOOKUP -> false;
+    };
   }
 
   private boolean canSkip(Check check, List<Guard> guards, Site effect, Frame atEffect) {

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.model.FailureDomain;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.Value;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -23,10 +24,14 @@ final class Releases {
   private final Set<Check> undoneByAbort = new HashSet<>();
   private final Set<Check> locks = new HashSet<>();
 
-  /** Two keys of which nothing is known would seem equal, so a key needs a known prefix. */
+  /**
+   * Remembers the key of a check. Two keys of which nothing is known would seem equal, so it needs
+   * a known part.
+   */
   void addCheck(Check check, Invocation call) {
     if (check.store().domain().equals(Optional.of(FailureDomain.KEY_VALUE_STORE))
-        && !check.store().names().isEmpty()) {
+        && (!check.store().names().isEmpty()
+            || !(call.argumentOrOpaque(0).asValue() instanceof Value.Unknown))) {
       keys.put(check, keyOf(call));
     }
   }

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.typestate.PathFact;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
+import dev.eoslint.analyzer.model.PassGrounds;
 import java.util.List;
 
 /** Recognizes delete-then-insert, where a retry removes the rows of the first attempt. */
@@ -20,7 +21,8 @@ public final class Replacements {
         || !Sources.ofAll(delete.arguments(), delete.state()).isEmpty()) {
       IdempotencyEvidence evidence =
           new IdempotencyEvidence(
-              delete.site(), "'%s' deletes the earlier rows".formatted(call), true);
+                  delete.site(), "'%s' deletes the earlier rows".formatted(call), true)
+              .giving(PassGrounds.OfCall.REPLACES_ROWS);
       delete.state().addFact(new Deletion(store, evidence));
     }
   }

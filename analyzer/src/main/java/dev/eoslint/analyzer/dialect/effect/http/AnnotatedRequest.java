@@ -32,6 +32,7 @@ final class AnnotatedRequest {
       Set.of("RequestHeader", "HeaderParam", "Header", "HeaderMap");
 
   private static final List<String> PATH_PARAMETERS = List.of("PathVariable", "PathParam", "Path");
+
   private static final List<String> HEADER_MEMBERS = List.of("headers", "name", "value");
 
   private final MethodSymbol method;
@@ -147,14 +148,20 @@ final class AnnotatedRequest {
       draft.header(name, argument, invocation.site());
     } else if (IdempotencyNames.isKeyField(parameter.name())
         || Declarations.at(invocation).isKey(parameter.name())) {
-      draft.header(
-          AbstractValue.known("Idempotency-Key", parameter.site()), argument, invocation.site());
+      String name =
+          IdempotencyNames.promisesDeduplication(parameter.name())
+              ? "Idempotency-Key"
+              : parameter.name();
+      draft.header(AbstractValue.known(name, parameter.site()), argument, invocation.site());
     } else if (RequestKeys.inBody(argument, invocation).isPresent()) {
       draft.body(argument);
     } else if (PATH_PARAMETERS.stream().anyMatch(parameter::hasAnnotation)) {
       draft.identity(
           Scalars.concatenation(
               List.of(draft.identity().orElse(CallObjects.constant("")), argument)));
+
+    } else {
+      draft.parameter(CallObjects.constant(parameter.name()), argument);
     }
   }
 

@@ -3,11 +3,9 @@ package dev.eoslint.analyzer.dialect.effect.http;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
 import dev.eoslint.analyzer.dialect.effect.call.DroppedResults;
 import dev.eoslint.analyzer.dialect.effect.call.OperationName;
-import dev.eoslint.analyzer.dialect.effect.guard.StoredReads;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
 import dev.eoslint.analyzer.dialect.effect.idempotency.KafkaTransactions;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
-import dev.eoslint.analyzer.dialect.effect.idempotency.WriteOperation;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.knowledge.names.Guess;
@@ -50,7 +48,7 @@ public final class HttpRequests {
               .filter(name -> OperationName.of(name).adds())
               .isPresent()
           ? WriteDescription.unknown(Basis.UNKNOWN_EFFECT).carrying(draft.keys(request))
-          : put(draft, request);
+          : new PutRequests(draft, request, ownNames(draft, request).toList()).describe();
     } else if (draft.asksForToken()) {
       return WriteDescription.read();
     } else if (draft.mayHideKey(request)) {
@@ -161,19 +159,6 @@ public final class HttpRequests {
                 verb.equals("PUT")
                     || (verb.equals("GET")
                         && (Words.of(name).size() == 1 || DroppedResults.includes(request))));
-  }
-
-  /** The path is the key of what a PUT stores. */
-  private static WriteDescription put(Draft draft, Invocation request) {
-
-    RequestPath path = new RequestPath(draft, request.state());
-    WriteDescription.Key key =
-        new WriteDescription.Key(
-            path.origins(), "a retry sends the PUT to a different URL because of '%s'"::formatted);
-    return WriteDescription.of(WriteOperation.UPSERT)
-        .under(key)
-        .rewriting(StoredReads.writtenBack(path.place(), draft.body().stream().toList(), request))
-        .carrying(draft.keys(request));
   }
 
   /** Looks at the first and last word of the last segment of the path. */

@@ -8,9 +8,12 @@ import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.state.ConfigMap;
 import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.knowledge.names.Guess;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.FailureDomain;
 import dev.eoslint.analyzer.model.Value;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -39,6 +42,47 @@ record RequestPath(Draft draft, State state) {
 
   Store place() {
     return StoredReads.placeOf(FailureDomain.REMOTE_SERVICE, List.of(url()));
+  }
+
+  /** Returns whether the path ends in a variable, such as an id, or in a status. */
+  boolean endsInResource() {
+    List<String> segments = segments();
+    String last = segments.isEmpty() ? "" : segments.get(segments.size() - 1);
+    return segments.size() > 1
+        && (last.contains("{") || Words.of(last).stream().anyMatch(Guess.STATUS_WORD::matches));
+  }
+
+  /** Returns the segments of the path that are the same in each request. */
+  Stream<String> fixedSegments() {
+    return segments().stream().skip(1).filter(segment -> !segment.contains("{"));
+  }
+
+  /** Returns the names of the variables in the path, and of the parameters in the query. */
+  Stream<String> parameterNames() {
+    String[] parts = template().split("\\?", 2);
+    return Stream.concat(
+        segments().stream().filter(segment -> segment.contains("{")),
+        Stream.of(parts)
+            .skip(1)
+            .flatMap(query -> Stream.of(query.split("&", -1)))
+            .map(parameter -> parameter.split("=", 2)[0]));
+  }
+
+  /**
+   * Returns the host, or an empty text if the client supplies it, and then each segment of the
+   * path.
+   */
+  private List<String> segments() {
+    String path =
+        template().split("[?#]", 2)[0].replaceFirst("^\\w+://", "").replaceFirst("/+$", "");
+    return List.of(path.split("/", -1));
+  }
+
+  /** Returns the address with braces for each part that is not known. */
+  private String template() {
+    Value url = url().asValue();
+    return (url instanceof Value.Composite composite ? composite.parts() : List.of(url))
+        .stream().map(part -> part.textByDefault().orElse("{}")).collect(Collectors.joining());
   }
 
   private AbstractValue url() {

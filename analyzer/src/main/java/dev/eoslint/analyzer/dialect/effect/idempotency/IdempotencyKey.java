@@ -11,12 +11,23 @@ import dev.eoslint.analyzer.model.Site;
  *
  * @param holder names its header or field, for messages
  * @param site where it is set
+ * @param agreed whether its name or the settings say that the receiver deduplicates on it. Most
+ *     request ids only serve tracing
  */
 public record IdempotencyKey(
-    String holder, ValueOrigins origins, Site site, IdempotencyEvidence.Kind kind) {
+    String holder, ValueOrigins origins, Site site, IdempotencyEvidence.Kind kind, boolean agreed) {
   /** Returns a key that {@code call} sets. */
   public static IdempotencyKey of(String holder, AbstractValue value, Invocation call) {
     return new IdempotencyKey(
-        holder, ValueOrigins.of(value, call.state()), call.site(), IdempotencyEvidence.Kind.KEY);
+        holder,
+        ValueOrigins.of(value, call.state()),
+        call.site(),
+        IdempotencyEvidence.Kind.KEY,
+        true);
+  }
+
+  /** Returns the same key with what is known of its receiver. */
+  public IdempotencyKey agreedIf(boolean known) {
+    return new IdempotencyKey(holder, origins, site, kind, known);
   }
 }

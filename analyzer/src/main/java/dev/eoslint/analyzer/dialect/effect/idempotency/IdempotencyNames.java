@@ -30,7 +30,19 @@ public final class IdempotencyNames {
         && !Guess.TRACING_HEADER.matches(Words.joined(name));
   }
 
-  /** Returns whether a field of a request body with this name does so. */
+  /**
+   * Returns whether a key of this name has no other use. A request id may only serve tracing, and a
+   * retry can fetch a new version for {@code If-Match}.
+   */
+  public static boolean promisesDeduplication(String key) {
+    String plain = Words.joined(key);
+    return !Guess.TRACING_HEADER.matches(plain) && !plain.equals("ifmatch");
+  }
+
+  /**
+   * Returns whether a field of a request body with this name lets the receiver recognize a
+   * repetition.
+   */
   public static boolean isKeyField(String name) {
     String plain = Words.joined(name);
     return Guess.IDEMPOTENCY_NAME.matches(plain) || Guess.KEY_FIELD.matches(plain);

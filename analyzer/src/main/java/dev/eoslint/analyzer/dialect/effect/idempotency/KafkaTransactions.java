@@ -7,7 +7,9 @@ import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.facts.EvidentScope;
 import dev.eoslint.analyzer.facts.ScopeFact;
+import dev.eoslint.analyzer.model.Site;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Finds the Kafka transactions around a call. In one, a name is no evidence of idempotency. */
@@ -38,6 +40,20 @@ public final class KafkaTransactions {
                     || each.isIn(Topology.class)
                     || each.isIn(EvidentScope.class)
                     || (begun && !open(state, each).isEmpty()));
+  }
+
+  /** Returns the begins of the transactions that {@link #surround} the code of a frame. */
+  public static List<Site> beginsAround(State state, Frame frame) {
+    return Stream.of(frame, frame.onWaitingThread())
+        .flatMap(
+            each ->
+                Stream.of(
+                    each.scopes(ScopeFact.class).map(ScopeFact::begin),
+                    each.scopes(EvidentScope.class).map(scope -> scope.transaction().site()),
+                    open(state, each).stream().map(transaction -> transaction.scope().begin())))
+        .flatMap(Function.identity())
+        .distinct()
+        .toList();
   }
 
   /** What is left open when its loop ends was given up by an exception or a fenced producer. */

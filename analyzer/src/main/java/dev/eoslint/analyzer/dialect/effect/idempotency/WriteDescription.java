@@ -1,10 +1,12 @@
 package dev.eoslint.analyzer.dialect.effect.idempotency;
 
+import dev.eoslint.analyzer.dialect.effect.origin.CallerValues;
 import dev.eoslint.analyzer.dialect.effect.origin.Origin;
 import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
 import dev.eoslint.analyzer.model.Effect.Basis;
 import dev.eoslint.analyzer.model.Effect.Repetition;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
+import dev.eoslint.analyzer.model.PassGrounds;
 import dev.eoslint.analyzer.model.Site;
 import java.util.Collection;
 import java.util.List;
@@ -125,6 +127,37 @@ public record WriteDescription(
         secondRun);
   }
 
+  /** Returns the same write, in which a key that the caller gives counts as one from the record. */
+  public WriteDescription keyedBy(CallerValues given, Site call) {
+    ValueOrigins again = ValueOrigins.of(Origin.RECORD);
+    return new WriteDescription(
+        operation,
+        harm,
+        keys.stream()
+            .map(
+                key ->
+                    isOpen(key.origins()) && given.areKeyOf(call)
+                        ? new Key(again, key.harm())
+                        : key)
+            .toList(),
+        rewritten,
+        idempotencyKeys.stream()
+            .map(
+                key ->
+                    isOpen(key.origins()) && given.areValueOf(key.site())
+                        ? new IdempotencyKey(
+                            key.holder(), again, key.site(), key.kind(), key.agreed())
+                        : key)
+            .toList(),
+        guards,
+        basis,
+        secondRun);
+  }
+
+  private static boolean isOpen(ValueOrigins key) {
+    return key.isUntraced() && !key.changesOnRetry();
+  }
+
   public WriteDescription rewriting(Optional<String> value) {
     return new WriteDescription(
         operation,
@@ -172,10 +205,11 @@ public record WriteDescription(
   /** Returns the guard of a write that falsifies its own condition on {@code field}. */
   public static IdempotencyEvidence conditionOn(String field, Site site) {
     return new IdempotencyEvidence(
-        site,
-        "the condition on '%s'".formatted(field),
-        true,
-        IdempotencyEvidence.Kind.COLUMN_CONDITION);
+            site,
+            "the condition on '%s'".formatted(field),
+            true,
+            IdempotencyEvidence.Kind.COLUMN_CONDITION)
+        .giving(PassGrounds.OfCall.OWN_CONDITION);
   }
 
   private static <T> List<T> plus(List<T> some, Collection<T> more) {

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.model.Effect.Basis;
 import dev.eoslint.analyzer.model.Effect.Repetition;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.IdempotencyEvidence.Kind;
+import dev.eoslint.analyzer.model.PassGrounds;
 import dev.eoslint.analyzer.model.Site;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,10 +49,7 @@ public final class WriteJudge {
             new IdempotencyEvidence(
                 given.site(), "the settings declare it safe to repeat", true, Kind.DECLARED));
     if (!adds && given.declared()) {
-      return judge(
-          write
-              .basedOn(Basis.CODE)
-              .guardedBy(alone.repetition() == Repetition.ADDS_OR_FAILS ? declaration : List.of()));
+      return judge(write.basedOn(Basis.CODE).guardedBy(declaration));
     } else if (given.declaredForStore()) {
       return judge(write.guardedBy(declaration));
     } else if (adds && given.commitsWithInbox()) {
@@ -134,6 +132,7 @@ public final class WriteJudge {
         keyed ? write.guards() : evidence,
         keyed ? Basis.CODE : write.basis(),
         false,
+        Optional.empty(),
         write.secondRun().answer(),
         violation(Repetition.UNDECIDED).map(SecondRun.Conflict::rejection));
   }
@@ -146,9 +145,15 @@ public final class WriteJudge {
     return new Judgement(
         repetition,
         reason,
-        List.of(),
+        write.guards().stream().filter(guard -> guard.kind() == Kind.DECLARED).toList(),
         write.basis(),
         isUntraced(),
+        Optional.of(PassGrounds.OfCall.SAME_STATE)
+            .filter(
+                any ->
+                    repetition == Repetition.SAME_END_STATE
+                        && write.basis() == Basis.CODE
+                        && !isUntraced()),
         write.secondRun().answer(),
         Optional.empty());
   }
@@ -172,6 +177,7 @@ public final class WriteJudge {
             .toList(),
         basis,
         isUntraced(),
+        Optional.empty(),
         makesCopy ? SecondRun.Answer.SAME : write.secondRun().answer(),
         violation.map(SecondRun.Conflict::rejection));
   }
@@ -203,10 +209,11 @@ public final class WriteJudge {
     if (conflict.expected()) {
       guards.add(
           new IdempotencyEvidence(
-              conflict.site(),
-              "the unique constraint violation is caught",
-              true,
-              Kind.CAUGHT_VIOLATION));
+                  conflict.site(),
+                  "the unique constraint violation is caught",
+                  true,
+                  Kind.CAUGHT_VIOLATION)
+              .giving(PassGrounds.OfCall.UNIQUE_KEY));
     }
     return guards;
   }
@@ -230,10 +237,14 @@ public final class WriteJudge {
 
   private static IdempotencyEvidence evidenceOf(IdempotencyKey key) {
     Optional<String> flaw = key.origins().flaw();
-    return new IdempotencyEvidence(
-        key.site(),
-        flaw.map(text -> key.holder() + " " + text).orElse(key.holder()),
-        flaw.isEmpty(),
-        key.kind());
+    IdempotencyEvidence evidence =
+        new IdempotencyEvidence(
+            key.site(),
+            flaw.map(text -> key.holder() + " " + text).orElse(key.holder()),
+            flaw.isEmpty(),
+            key.kind());
+    return key.agreed() && key.origins().isOfRecord()
+        ? evidence.giving(PassGrounds.OfCall.KEY_FROM_RECORD)
+        : evidence;
   }
 }

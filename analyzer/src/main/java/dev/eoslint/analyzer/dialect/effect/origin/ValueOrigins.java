@@ -108,6 +108,11 @@ public record ValueOrigins(Set<Origin> parts, String cause) {
         && (parts.contains(Origin.UNKNOWN) || parts.contains(Origin.STORED));
   }
 
+  /** Returns whether the value is seen to come from the record, and no part of it is unknown. */
+  public boolean isOfRecord() {
+    return parts.contains(Origin.RECORD) && !parts.contains(Origin.UNKNOWN) && !changesOnRetry();
+  }
+
   /** Returns why the value is certainly useless as an idempotency key. */
   public Optional<String> flaw() {
     if (parts.isEmpty()) {

@@ -14,6 +14,7 @@ import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
 import dev.eoslint.analyzer.dialect.effect.idempotency.SecondRun;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteJudge;
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteOperation;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.AbstractValue.Opaque;
 import dev.eoslint.analyzer.engine.query.CallStack;
@@ -60,13 +61,16 @@ public final class EntityWrites implements ThirdPartySemantics {
   private final SpringDataQueries queries;
   private final EntityMappings mappings;
   private final LoadedEntities loaded;
+  private final EntityCallbacks callbacks;
   private final Map<TypeSymbol, Optional<RepositoryType>> ports = new HashMap<>();
 
   public EntityWrites(
       Catalogue catalogue,
       EffectReporter reporter,
       EntityMappings mappings,
-      LoadedEntities loaded) {
+      LoadedEntities loaded,
+      EntityCallbacks callbacks) {
+    this.callbacks = callbacks;
     this.mappings = mappings;
     this.loaded = loaded;
     this.catalogue = catalogue;
@@ -213,10 +217,16 @@ public final class EntityWrites implements ThirdPartySemantics {
     Store store = target.storeOf(declared.or(written::type));
     Optional<WriteDescription> modified = loaded.saved(entity, store, invocation);
     loaded.detached().saved(written.type().flatMap(JavaType::symbol), invocation.state());
+    callbacks.attach(written.type(), EntityCallbacks.Change.SAVE, invocation);
     boolean updates = operation.startsWith("update");
     WriteDescription write =
         modified.orElseGet(
             () -> updates ? WriteDescription.unknown(Basis.CODE) : written.describe());
+    if (write.operation() == WriteOperation.UNKNOWN
+        && write.basis() == Basis.CODE
+        && loaded.isOnlyOverwritten(entity, invocation.state())) {
+      write = WriteDescription.set();
+    }
     AbstractValue returned =
         happens(modified.isPresent() ? target.asUpdate() : target, write, result, invocation);
     if (!tracked) {
@@ -252,6 +262,7 @@ public final class EntityWrites implements ThirdPartySemantics {
   }
 
   private AbstractValue delete(Target target, Optional<JavaType> entity, Invocation invocation) {
+    callbacks.attach(entity, EntityCallbacks.Change.DELETE, invocation);
     reporter.writes(
         Write.of(target.storeOf(entity), Write.Kind.DELETE),
         EffectReporter.callOf(invocation),

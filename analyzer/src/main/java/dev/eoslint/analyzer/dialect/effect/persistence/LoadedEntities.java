@@ -18,6 +18,7 @@ import dev.eoslint.analyzer.engine.spi.FlowTracker;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
+import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.typestate.PathFact;
 import dev.eoslint.analyzer.model.EffectKind;
@@ -44,15 +45,21 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
   /** A read-modify-write of a field that the database has yet to see. */
   private record Modified(Check column) implements PathFact {}
 
+  /** A field of this row has got a value that depends on its earlier one. */
+  private record Derived(Check column) implements PathFact {}
+
   private final EntityMappings mappings;
   private final EffectReporter reporter;
+  private final EntityCallbacks callbacks;
   private final Set<Check> savedExplicitly = new HashSet<>();
 
   private final DetachedEntities detached = new DetachedEntities();
   private final CascadedChildren children;
   private final EmbeddedLists lists;
 
-  public LoadedEntities(EntityMappings mappings, EffectReporter reporter) {
+  public LoadedEntities(
+      EntityMappings mappings, EffectReporter reporter, EntityCallbacks callbacks) {
+    this.callbacks = callbacks;
     this.mappings = mappings;
     this.reporter = reporter;
     this.children = new CascadedChildren(mappings, reporter);
@@ -162,8 +169,15 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
     }
     if (isDirtyChecked(assignment)) {
       StoreLog.writes(Write.of(column.store(), Write.Kind.COLUMN), atCaller(assignment));
+      callbacks.attach(assignment.type(), EntityCallbacks.Change.SAVE, assignment);
     }
     if (!accumulates) {
+      if (Checks.among(
+                  Sources.of(assignment.arguments().get(0), assignment.state()), assignment.state())
+              .contains(column)
+          && !IdempotencyNames.isBookkeeping(column.column().orElseThrow())) {
+        assignment.state().addFact(new Derived(column));
+      }
       Optional<String> value = constant(assignment.arguments().get(0), assignment.state());
       Write write = new Write(column.store(), Write.Kind.COLUMN, column.column(), value, Set.of());
       reporter.writes(write, EffectReporter.callOf(assignment), assignment);
@@ -243,6 +257,25 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
   /** Returns whether the assignments to {@code entity} were already recorded one by one. */
   boolean isTracked(AbstractValue entity, State state) {
     return query(entity, state).isPresent();
+  }
+
+  /**
+   * Returns whether a retry finds the same row and gives its fields the same values. It may not if
+   * the query selects by a status, if a field depends on its old value, or if a collection was
+   * touched.
+   */
+  boolean isOnlyOverwritten(AbstractValue entity, State state) {
+    return entity.references().isEmpty()
+        && query(entity, state)
+            .filter(row -> row.kind() == Check.Kind.LOOKUP)
+            .filter(
+                row ->
+                    Stream.concat(
+                            state.allStatuses(Derived.class).stream().map(Derived::column),
+                            Checks.made(state).stream()
+                                .filter(read -> read.kind() == Check.Kind.UNTRACKED))
+                        .noneMatch(column -> column.site().equals(row.site())))
+            .isPresent();
   }
 
   private static WriteDescription describe(Check column) {

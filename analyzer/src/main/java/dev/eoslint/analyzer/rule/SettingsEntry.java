@@ -1,25 +1,26 @@
-package dev.eoslint.rules.effect;
+package dev.eoslint.analyzer.rule;
 
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.EffectKind;
+import dev.eoslint.analyzer.model.Internal;
 import java.util.Optional;
 
 /** Words the entry of the settings by which users say that an effect is safe to repeat. */
-final class SettingsEntry {
+@Internal
+public final class SettingsEntry {
   private SettingsEntry() {}
 
   /**
-   * Declaring a general client, a repository's {@code save} or a shared adapter would hide all its
-   * other calls too.
+   * Returns a sentence with the entry for the narrowest method. Declaring a general client, a
+   * repository's {@code save} or a shared adapter would hide all its other calls too.
    */
-  static String of(Effect effect) {
+  public static String of(Effect effect) {
     Optional<String> own =
         effect
             .declarableType()
             .filter(
                 any ->
-                    effect.repetition() == Effect.Repetition.UNDECIDED
-                        || EffectFixes.takesKey(effect.kind()))
+                    effect.repetition() == Effect.Repetition.UNDECIDED || effect.kind().isRequest())
             .map(type -> entry(type, lastName(effect.call()), effect));
     return own.or(
             () ->

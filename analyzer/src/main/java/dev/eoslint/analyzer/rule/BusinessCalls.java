@@ -1,21 +1,23 @@
-package dev.eoslint.rules.effect;
+package dev.eoslint.analyzer.rule;
 
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.SideWork;
 import java.util.List;
 import java.util.Optional;
 
 /** Finds the method that says what an effect is for, above the DAO or adapter that makes it. */
-final class BusinessCalls {
+@Internal
+public final class BusinessCalls {
   private BusinessCalls() {}
 
   /**
    * Returns the innermost such method as {@code Type.method}; nothing if the listener makes the
    * call itself.
    */
-  static Optional<String> of(Effect effect) {
+  public static Optional<String> of(Effect effect) {
     if (intoLibrary(effect).isPresent()) {
       return intoLibrary(effect);
     }
@@ -27,7 +29,7 @@ final class BusinessCalls {
   }
 
   /** Returns the same only if the place of the effect does not tell it. */
-  static Optional<String> above(Effect effect) {
+  public static Optional<String> above(Effect effect) {
     return methodsOn(effect).stream()
         .reduce((outer, inner) -> inner)
         .filter(own -> Guess.PLUMBING_CALL.matches(own) && intoLibrary(effect).isEmpty())
@@ -35,7 +37,7 @@ final class BusinessCalls {
   }
 
   /** Returns the method of a jar that the application calls, if the effect happens below it. */
-  static Optional<String> intoLibrary(Effect effect) {
+  public static Optional<String> intoLibrary(Effect effect) {
     return effect
         .site()
         .library()

@@ -1,0 +1,151 @@
+package dev.eoslint.analyzer.lint.account;
+
+import dev.eoslint.analyzer.model.CallStep;
+import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.Effect.Repetition;
+import dev.eoslint.analyzer.model.EffectKind;
+import dev.eoslint.analyzer.model.IdempotencyEvidence;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.rule.SettingsEntry;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Gives an effect in a transaction its outcome. It passes only on grounds that nothing disputes.
+ */
+record CallItems(MainFindings findings, Objections objections) {
+
+  /** Returns the item of an effect; none if its finding fails the run. */
+  Stream<CheckedItem> of(Effect effect) {
+    Site site = inOwnCode(effect);
+    if (effect.repetition() == Repetition.READS_ONLY) {
+      return Stream.of(ofApparentRead(effect, site));
+    }
+
+    // A finding elsewhere also points to the check or the insert that it relies on.
+    Optional<Finding> finding =
+        findings
+            .about(MainCheck.EFFECTS, site)
+            .filter(each -> each.site().equals(site) || effect.isUnguarded());
+    if (finding.isPresent()) {
+      return MainFindings.itemOf(
+          finding.get(), Items.EFFECTS, info -> MainFindings.undecided(info, Items.EFFECTS));
+    }
+    List<Finding> repeats = findings.warningsOfRepeat(site);
+    if (!repeats.isEmpty()) {
+      return Stream.of(Items.EFFECTS.failed(site, repeats));
+    }
+    Optional<Objections.Objection> objection = objections.to(effect);
+    return Stream.of(
+        passed(effect, site)
+            .filter(any -> objection.isEmpty())
+            .or(() -> declared(effect, site))
+            .or(() -> objection.map(each -> disputed(effect, site, each)))
+            .orElseGet(() -> withoutGrounds(effect, site)));
+  }
+
+  /** Returns the item of a call that only its name shows to be a query. A POST says otherwise. */
+  private static CheckedItem ofApparentRead(Effect effect, Site site) {
+    return effect.kind() == EffectKind.HTTP
+        ? Items.EFFECTS.notChecked(
+            site,
+            "Only its path suggests that the POST of '%s' is a query.".formatted(effect.call()),
+            SettingsEntry.of(effect))
+        : Items.EFFECTS.notApplicable(
+            site, "By its name and its use, '%s' is a query.".formatted(effect.call()));
+  }
+
+  private Optional<CheckedItem> passed(Effect effect, Site site) {
+    if (effect.grounds().isPresent()) {
+      return Optional.of(
+          Items.EFFECTS.passed(
+              site,
+              effect.grounds().get(),
+              "A repeat of '%s' leaves the same state.".formatted(effect.call())));
+    }
+    return effect.evidence().stream()
+        .filter(guard -> holds(guard, effect))
+        .flatMap(
+            guard ->
+                guard.grounds().stream()
+                    .map(grounds -> Items.EFFECTS.passed(site, grounds, guarded(effect, guard))))
+        .findFirst();
+  }
+
+  /**
+   * Returns whether a guard is proven for this effect. Only the search shows that a check stops a
+   * retry, and that a mark in another system is stored in time.
+   */
+  private boolean holds(IdempotencyEvidence guard, Effect effect) {
+    boolean needsSearch =
+        guard.kind() == IdempotencyEvidence.Kind.DUPLICATE_CHECK
+            || guard.domain().filter(store -> store != effect.kind().domain()).isPresent();
+    return guard.accepted()
+        && !effect.failsOnRetry()
+        && (!needsSearch || objections.haveTried(effect));
+  }
+
+  private static Optional<CheckedItem> declared(Effect effect, Site site) {
+    return effect.evidence().stream()
+        .filter(guard -> guard.kind() == IdempotencyEvidence.Kind.DECLARED)
+        .findFirst()
+        .map(guard -> Items.EFFECTS.accepted(site, guarded(effect, guard)));
+  }
+
+  private static String guarded(Effect effect, IdempotencyEvidence guard) {
+    return "'%s' is guarded: %s.".formatted(effect.call(), guard.description());
+  }
+
+  private static CheckedItem disputed(Effect effect, Site site, Objections.Objection objection) {
+    return Items.EFFECTS.notChecked(
+        site,
+        objection.reason(),
+        objection.remedy().map(remedy -> remedy + " ").orElse("") + SettingsEntry.of(effect));
+  }
+
+  private static CheckedItem withoutGrounds(Effect effect, Site site) {
+    String reason =
+        effect.evidence().stream()
+            .filter(IdempotencyEvidence::accepted)
+            .findFirst()
+            .map(guard -> doubtOf(guard, effect))
+            .orElseGet(
+                () ->
+                    switch (effect.repetition()) {
+                      case SAME_END_STATE ->
+                          "'%s' is not seen to write under the same key in a retry."
+                              .formatted(effect.call());
+                      case ADDS_ANOTHER_EFFECT ->
+                          "No abort undoes '%s', and %s.".formatted(effect.call(), effect.reason());
+                      case ADDS_OR_FAILS, UNDECIDED, READS_ONLY ->
+                          "It is not known what a repeat of '%s' does.".formatted(effect.call());
+                    });
+    return Items.EFFECTS.notChecked(site, reason, SettingsEntry.of(effect));
+  }
+
+  /** Returns a sentence on a guard that is seen but not proven, with the place of that guard. */
+  private static String doubtOf(IdempotencyEvidence guard, Effect effect) {
+    Site place = guard.site();
+    String where =
+        place.equals(effect.site())
+            ? ""
+            : " (%s:%s)"
+                .formatted(
+                    place.file().substring(place.file().lastIndexOf('/') + 1), place.startLine());
+    return guard.kind() == IdempotencyEvidence.Kind.KEY
+        ? "'%s' has %s%s, which is not seen to be an idempotency key from the record."
+            .formatted(effect.call(), guard.description(), where)
+        : "'%s' has a guard that is not seen to stop every retry: %s%s."
+            .formatted(effect.call(), guard.description(), where);
+  }
+
+  /** Returns the place of an effect, or of the call that leads to it in a library. */
+  static Site inOwnCode(Effect effect) {
+    return Stream.concat(effect.path().stream().map(CallStep::site), Stream.of(effect.site()))
+        .filter(site -> site.library().isEmpty())
+        .reduce((outer, inner) -> inner)
+        .orElse(effect.site());
+  }
+}

@@ -1,0 +1,67 @@
+package dev.eoslint.analyzer.lint.account;
+
+import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.Flow;
+import dev.eoslint.analyzer.model.Grounds;
+import dev.eoslint.analyzer.model.Site;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** What the verdicts of one environment hold against its effects. A call with any cannot pass. */
+final class Objections {
+  private final Map<Site, Objection> byCall = new HashMap<>();
+  private final Set<Site> redelivered = new HashSet<>();
+
+  /**
+   * One doubt about a call, or a run that repeats it.
+   *
+   * @param remedy empty if the verdict has none
+   */
+  record Objection(String reason, Optional<String> remedy) {}
+
+  Objections(List<Flow> flows) {
+    flows.stream().filter(flow -> flow.review().isSearched()).forEach(this::add);
+  }
+
+  private void add(Flow flow) {
+    for (Flow.SideEffect effect : flow.effects()) {
+      add(effect.grounds());
+      if (flow.origin().kind() != Flow.Kind.PRODUCER) {
+        redelivered.add(effect.effect().site());
+      }
+    }
+    add(flow.grounds());
+    add(flow.unseenWork());
+  }
+
+  private void add(Grounds grounds) {
+    grounds
+        .gaps()
+        .forEach(
+            gap ->
+                byCall.putIfAbsent(
+                    gap.site(), new Objection(gap.reason(), Optional.of(gap.remedy()))));
+    grounds.weaknesses().stream()
+        .filter(
+            weakness ->
+                weakness.harm() == Grounds.Harm.DUPLICATE
+                    || weakness.harm() == Grounds.Harm.REPETITION)
+        .forEach(
+            weakness ->
+                byCall.putIfAbsent(
+                    weakness.site(), new Objection(weakness.text(), Optional.empty())));
+  }
+
+  Optional<Objection> to(Effect effect) {
+    return Optional.ofNullable(byCall.get(effect.site()));
+  }
+
+  /** Returns whether the search has tried crashes and redeliveries around an effect. */
+  boolean haveTried(Effect effect) {
+    return redelivered.contains(effect.site());
+  }
+}

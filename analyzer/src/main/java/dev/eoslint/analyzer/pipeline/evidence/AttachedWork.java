@@ -1,0 +1,55 @@
+package dev.eoslint.analyzer.pipeline.evidence;
+
+import dev.eoslint.analyzer.facts.Event;
+import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.facts.ScopeFact;
+import dev.eoslint.analyzer.facts.SynchronizedTransactions;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.UnreadCall;
+import dev.eoslint.analyzer.pipeline.program.FlowCode;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Records the aspects, callbacks and functions that may have an effect in a Kafka transaction
+ * without having been run, so that each gets an outcome.
+ */
+public record AttachedWork(FlowCode code, FactCollector facts) {
+
+  public void record() {
+    code.events(event -> event.what() instanceof Event.Attached)
+        .forEach(event -> event.as(Event.Attached.class).ifPresent(each -> record(each, event)));
+  }
+
+  private void record(Event.Attached attached, Event event) {
+    if (attached.work().isEmpty() || attached.place().library().isPresent()) {
+      return;
+    }
+    List<Site> begins = beginsAround(event);
+    if (!begins.isEmpty() && BlindSpots.matters(attached, event, code)) {
+      facts.see(
+          new UnreadCall(
+              attached.place(),
+              attached.work().get() + " may run in a transaction, and was not followed.",
+              "Check that it is safe to repeat, and suppress 'not-checked' there with a reason.",
+              /* inProcess= */ false,
+              begins));
+    }
+  }
+
+  private List<Site> beginsAround(Event event) {
+    return Stream.of(
+            Stream.concat(Stream.of(event.frame()), event.starters().stream())
+                .flatMap(frame -> frame.scopes(ScopeFact.class))
+                .map(ScopeFact::begin),
+            facts
+                .synchronizedTransactions()
+                .beginsAmong(SynchronizedTransactions.boundariesAround(event.frame()))
+                .stream(),
+            code.beginBefore(event).map(Event::site).stream())
+        .flatMap(Function.identity())
+        .distinct()
+        .toList();
+  }
+}
