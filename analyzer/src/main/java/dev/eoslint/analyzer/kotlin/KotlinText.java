@@ -29,6 +29,13 @@ public final class KotlinText {
               + NAME
               + ")");
 
+  private static final Pattern DATA_HEAD = Pattern.compile("\\b(?:data|enum)\\s++class\\s++$");
+  private static final Pattern BEHAVIOR =
+      Pattern.compile("\\b(?:fun|init|by|constructor)\\b|\\b[gs]et\\s*+\\(|=\\s*+\\{");
+  private static final Pattern FRAMEWORK =
+      Pattern.compile(
+          "\\b(?:(?:org\\.apache|reactor)\\.kafka|org\\.springframework(?!\\.format\\.)|io\\.(?:micronaut|smallrye|quarkus)|org\\.eclipse\\.microprofile)\\.");
+
   private static final Pattern ONLY_ANNOTATIONS =
       Pattern.compile("\\s*+(?:@[\\w.:]++(?:\\(\\))?\\s*+)++");
   private static final Pattern CONTINUES =
@@ -105,6 +112,28 @@ public final class KotlinText {
   /** Returns the declarations at any depth, in order. */
   public List<Declaration> declarations() {
     return declarations.get();
+  }
+
+  /**
+   * Returns whether it declares only data classes and enums, and imports nothing of Kafka or of a
+   * framework that could run them.
+   */
+  public boolean isOnlyData() {
+    int end = 0;
+    for (Declaration each : declarations()) {
+      if (each.nameStart() >= end) {
+        if (!DATA_HEAD.matcher(code).region(each.start(), each.nameStart()).find()) {
+          return false;
+        }
+        end = each.end();
+      }
+    }
+    return !FRAMEWORK.matcher(code).find();
+  }
+
+  /** Returns whether it has a function, an accessor, a lambda or an initializer block. */
+  public boolean hasBehavior() {
+    return BEHAVIOR.matcher(code).find();
   }
 
   /** Returns the classes and functions around a place, from the outside in. */

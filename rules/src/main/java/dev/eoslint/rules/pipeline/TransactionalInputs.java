@@ -6,10 +6,10 @@ import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Servers;
 import dev.eoslint.analyzer.model.Service;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.TopicNames;
 import dev.eoslint.analyzer.model.TopicSource;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.rule.RelatedSite;
-import dev.eoslint.rules.setting.TopicNames;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -172,31 +172,25 @@ final class TransactionalInputs {
    */
   Optional<Action.Send> undecided(Consumer consumer) {
     List<Value> topics = consumer.topics().isEmpty() ? List.of(Value.unknown()) : consumer.topics();
-    return Stream.concat(unnamed.stream(), written.values().stream().flatMap(List::stream))
+    Stream<Action.Send> named =
+        written.values().stream()
+            .flatMap(List::stream)
+            .filter(
+                send ->
+                    !readsOnlyPatterns(consumer) || TopicPatterns.cover(consumer, send.topic()));
+    return Stream.concat(unnamed.stream(), named)
         .filter(
             send ->
                 !Topics.readsOnly(consumer, plain)
-                    && topics.stream().anyMatch(topic -> mayBeSame(send.topic(), topic)))
+                    && topics.stream().anyMatch(topic -> TopicNames.mayBeSame(send.topic(), topic)))
         .findFirst();
   }
 
-  /** Two variables of the environment are meant for different topics, or else they would be one. */
-  private static boolean mayBeSame(Value one, Value other) {
-    List<String> names =
-        Stream.of(one, other).flatMap(topic -> TopicNames.of(topic).stream()).toList();
-    return names.isEmpty()
-        ? !(one.isConstantInProcess() && other.isConstantInProcess())
-            && (fits(one, other.display()) || fits(other, one.display()))
-        : names.stream().anyMatch(name -> fits(one, name) && fits(other, name));
-  }
-
-  /** Returns whether a name has the parts of a topic that are known. */
-  private static boolean fits(Value topic, String name) {
-    List<Value> parts =
-        topic instanceof Value.Composite composite ? composite.parts() : List.of(topic);
-    return TopicNames.of(topic).isEmpty()
-        ? parts.stream().flatMap(part -> part.text().stream()).allMatch(name::contains)
-        : TopicNames.of(topic).contains(name);
+  /** Returns whether the patterns of a consumer are all that it subscribes to. */
+  private static boolean readsOnlyPatterns(Consumer consumer) {
+    return !consumer.topicPatterns().isEmpty()
+        && consumer.topics().size() <= consumer.topicPatterns().size()
+        && consumer.topics().stream().allMatch(Value.Unknown.class::isInstance);
   }
 
   private static Input sent(Value topic, Site site) {

@@ -1,12 +1,15 @@
 package dev.eoslint.analyzer.lint.account;
 
-import dev.eoslint.analyzer.model.Action;
+import dev.eoslint.analyzer.analysis.ReadApplication;
+import dev.eoslint.analyzer.lint.account.CheckedConsumers.Part;
 import dev.eoslint.analyzer.model.Candidate;
 import dev.eoslint.analyzer.model.Candidate.Doubt;
 import dev.eoslint.analyzer.model.Certainty;
+import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Consumer;
-import dev.eoslint.analyzer.model.ConsumerLoop;
 import dev.eoslint.analyzer.model.Environments;
+import dev.eoslint.analyzer.model.Flow;
+import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.MainSetting;
 import dev.eoslint.analyzer.model.PassGrounds;
@@ -15,82 +18,34 @@ import dev.eoslint.analyzer.model.SettingResolver;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.model.TransactionalWrites;
-import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.rule.Finding;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Accounts for auto-commit and the isolation level in one environment. */
-record ConsumerItems(KafkaApplication application, MainFindings findings) {
+record ConsumerItems(KafkaApplication application, ReadApplication read, MainFindings findings) {
   private static final List<MainSetting> BOTH =
       List.of(MainSetting.AUTO_COMMIT, MainSetting.ISOLATION_LEVEL);
-
-  /** How a consumer comes to be checked. */
-  private enum Part {
-    IN_PIPELINE,
-    IN_ASSUMED_PIPELINE,
-    /** It has no transaction, and may read what one writes. */
-    READER
-  }
+  private static final String ON_OTHER_COMMITS = "consumer-commit-in-transactional-loop";
 
   Stream<CheckedItem> all() {
-    Map<Consumer, Part> parts = new LinkedHashMap<>();
-    application.pipelines().stream()
-        .filter(each -> each.transaction().isPresent() || !each.ownTransactions().isEmpty())
-        .forEach(each -> parts.put(each.consumer(), Part.IN_PIPELINE));
-    application
-        .consuming()
-        .assumedPipelines()
-        .forEach(each -> parts.putIfAbsent(each.consumer(), Part.IN_ASSUMED_PIPELINE));
-    Set<Site> placed = parts.keySet().stream().map(Consumer::creation).collect(Collectors.toSet());
-    List<Value> written =
-        Stream.concat(
-                new TransactionalWrites(application).all().stream().map(Action.Send::topic),
-                StreamsItems.outputsOf(application))
-            .toList();
-    Set<Optional<String>> names = written.stream().map(Value::text).collect(Collectors.toSet());
-    Stream.concat(
-            application.consumers().stream(),
-            Stream.concat(
-                application.plainConsuming().loops().stream().map(ConsumerLoop::consumer),
-                application.pipelines().stream().map(Pipeline::consumer)))
-        .filter(each -> !placed.contains(each.creation()))
-        .filter(
-            each ->
-                mayRead(each, names)
-                    || findings.about(MainCheck.ISOLATION_LEVEL, each.creation()).isPresent())
-        .forEach(each -> parts.put(each, Part.READER));
     return Stream.concat(
         ofOffsetsWithoutConsumer(),
-        parts.entrySet().stream()
-            .flatMap(
-                each ->
-                    BOTH.stream()
-                        .filter(
-                            setting ->
-                                each.getValue() != Part.READER
-                                    || setting == MainSetting.ISOLATION_LEVEL)
-                        .flatMap(setting -> of(each.getKey(), each.getValue(), setting))));
-  }
-
-  /**
-   * Takes the names of the topics that are written in transactions, and an empty one for any other.
-   */
-  private static boolean mayRead(Consumer consumer, Set<Optional<String>> written) {
-    return !written.isEmpty()
-        && (consumer.readsRecords() || consumer.subscribes())
-        && (consumer.topics().isEmpty()
-            || written.contains(Optional.<String>empty())
-            || consumer.topics().stream()
-                .map(Value::text)
-                .anyMatch(name -> name.isEmpty() || written.contains(name)));
+        new CheckedConsumers(application, read.endpoints(), findings)
+            .all().entrySet().stream()
+                .flatMap(
+                    each ->
+                        BOTH.stream()
+                            .filter(
+                                setting ->
+                                    each.getValue() != Part.READER
+                                        || setting == MainSetting.ISOLATION_LEVEL)
+                            .flatMap(setting -> of(each.getKey(), each.getValue(), setting))));
   }
 
   private Stream<CheckedItem> ofOffsetsWithoutConsumer() {
@@ -126,43 +81,111 @@ record ConsumerItems(KafkaApplication application, MainFindings findings) {
 
   private Stream<CheckedItem> of(
       Candidate candidate, Consumer consumer, Part part, MainSetting setting) {
-    Items items = new Items(MainCheck.of(setting));
-    String key = setting.key();
-    String safe = setting == MainSetting.AUTO_COMMIT ? "false" : "read_committed";
-    Site site = candidate.site();
     String value =
         candidate.value().map(text -> text.toLowerCase(Locale.ROOT).replace('-', '_')).orElse(null);
     if (value == null) {
-      // UndecidedSettings names the expression at which the value of a pipeline is lost.
-      return part == Part.IN_PIPELINE
-          ? Stream.empty()
-          : Stream.of(
-              items.notChecked(
-                  site,
-                  "This consumer may %s, and its %s is not known."
-                      .formatted(
-                          part == Part.READER
-                              ? "read a topic that is written in transactions"
-                              : "feed a transaction",
-                          key),
-                  setting == MainSetting.ISOLATION_LEVEL
-                      ? "Set isolation.level to the constant read_committed, after all other settings of the consumer."
-                      : Items.SUPPRESS));
-    } else if (value.equals(safe)) {
-      return Stream.of(
-          candidate.has(Doubt.EXAMPLE)
-              ? items.notChecked(
-                  site,
-                  "Only a file that may be for development sets %s to %s.".formatted(key, safe),
-                  Items.NAME_FILE)
-              : items.passed(
-                  site,
-                  groundsOf(candidate),
-                  "%s is %s%s.".formatted(key, safe, conditionOf(candidate))));
+      return ofUnknown(candidate, consumer, part, setting);
     }
+    return value.equals(SafeSetting.of(setting).value())
+        ? ofSafe(candidate, consumer, part, setting)
+        : ofWrong(candidate, consumer, part, setting);
+  }
+
+  private Stream<CheckedItem> ofUnknown(
+      Candidate candidate, Consumer consumer, Part part, MainSetting setting) {
+    if (part == Part.IN_PIPELINE && hasGap(consumer, setting)) {
+      return Stream.empty();
+    }
+    String cause =
+        LostSetting.in(candidate.config(), setting.key(), consumer.creation())
+            .map(lost -> ": " + lost.explanation(read.withLibraries()))
+            .orElse("");
+    return Stream.of(
+        new Items(MainCheck.of(setting))
+            .notChecked(
+                inOwnCode(candidate.site(), consumer),
+                "This consumer may %s, and its %s was not checked%s."
+                    .formatted(
+                        part == Part.READER
+                            ? "read a topic that is written in transactions"
+                            : "feed a transaction",
+                        setting.key(),
+                        cause),
+                stepFor(consumer, setting)));
+  }
+
+  /** Returns whether a gap names the expression at which the value of a pipeline is lost. */
+  private boolean hasGap(Consumer consumer, MainSetting setting) {
+    UndecidedSettings undecided =
+        new UndecidedSettings(application, read.withLibraries(), any -> true);
+    return CheckedConsumers.transactionalPipelines(application)
+        .filter(pipeline -> pipeline.consumer().equals(consumer))
+        .anyMatch(pipeline -> undecided.of(setting, pipeline).isPresent());
+  }
+
+  /** Passes a safe value, unless it is a guess that the consumer gets and keeps it. */
+  private Stream<CheckedItem> ofSafe(
+      Candidate candidate, Consumer consumer, Part part, MainSetting setting) {
+    Items items = new Items(MainCheck.of(setting));
+    String key = setting.key();
+    String safe = SafeSetting.of(setting).value();
+    Site site = inOwnCode(candidate.site(), consumer);
+    if (candidate.has(Doubt.EXAMPLE)) {
+      return Stream.of(
+          items.notChecked(
+              site,
+              "Only a file that may be for development sets %s to %s.".formatted(key, safe),
+              Items.NAME_FILE));
+    } else if (candidate.has(Doubt.SEARCHED_SETTINGS, Doubt.PAIRED_SETTINGS, Doubt.OVERRIDABLE)) {
+      return part == Part.IN_PIPELINE && hasGap(consumer, setting)
+          ? Stream.empty()
+          : Stream.of(ofGuess(candidate, consumer, setting));
+    }
+    return Stream.of(
+        commitOfFramework(consumer)
+            .filter(any -> setting == MainSetting.AUTO_COMMIT)
+            .map(gap -> items.notChecked(gap.site(), gap.reason(), gap.remedy()))
+            .orElseGet(
+                () ->
+                    items.passed(
+                        site,
+                        groundsOf(candidate),
+                        "%s is %s%s.".formatted(key, safe, conditionOf(candidate)))));
+  }
+
+  /** Returns the item at the input that has hidden the consumer's settings, for both keys alike. */
+  private CheckedItem ofGuess(Candidate candidate, Consumer consumer, MainSetting setting) {
+    ClientConfig own =
+        candidate.source().isPresent() ? consumer.configs().get(0) : candidate.config();
+    LostSetting lost = LostSetting.ofInput(own, consumer.creation());
+    return new Items(MainCheck.of(setting))
+        .notChecked(
+            inOwnCode(lost.site(), consumer),
+            "%s seems to be %s, but %s."
+                .formatted(
+                    setting.key(),
+                    SafeSetting.of(setting).value(),
+                    lost.explanation(read.withLibraries())),
+            stepFor(consumer, setting));
+  }
+
+  /** Returns the doubt that a framework commits on a timer of its own, in place of the client's. */
+  private Optional<Grounds.Gap> commitOfFramework(Consumer consumer) {
+    return application.flows().stream()
+        .filter(flow -> flow.origin().kind() == Flow.Kind.LISTENER)
+        .filter(flow -> flow.consumer().filter(consumer::equals).isPresent())
+        .flatMap(flow -> flow.grounds().gaps().stream())
+        .filter(gap -> gap.rules().contains(ON_OTHER_COMMITS))
+        .findFirst();
+  }
+
+  private Stream<CheckedItem> ofWrong(
+      Candidate candidate, Consumer consumer, Part part, MainSetting setting) {
+    Items items = new Items(MainCheck.of(setting));
+    String key = setting.key();
     Finding finding =
         findings
-            .about(items.check(), site)
+            .about(items.check(), candidate.site())
             .or(() -> findings.about(items.check(), consumer.creation()))
             .orElse(null);
     if (finding != null) {
@@ -175,6 +198,7 @@ record ConsumerItems(KafkaApplication application, MainFindings findings) {
       // The rule has ruled its topics out. It does not see a consumer that only a poll shows.
       return Stream.empty();
     }
+    Site site = inOwnCode(candidate.site(), consumer);
     boolean lacksGroup =
         setting == MainSetting.AUTO_COMMIT
             && candidate.setting().isEmpty()
@@ -184,12 +208,18 @@ record ConsumerItems(KafkaApplication application, MainFindings findings) {
         lacksGroup
             ? items.notApplicable(site, "A consumer without a group commits no offsets.")
             : items.notChecked(
-                site, "%s is not seen to be %s.".formatted(key, safe), Items.SUPPRESS));
+                site,
+                "%s %s %s for a consumer that may feed or read a transaction."
+                    .formatted(
+                        key,
+                        candidate.setting().isPresent() ? "is" : "defaults to",
+                        candidate.value().orElseThrow()),
+                stepFor(consumer, setting)));
   }
 
   /**
-   * In a pipeline, only a fact makes an info, such as an input that is written without
-   * transactions.
+   * Returns the item of an info. In a pipeline, only a fact makes one, such as an input that is
+   * written without transactions.
    */
   private static CheckedItem ofInfo(Finding info, Items items, boolean local, Part part) {
     if (local) {
@@ -197,11 +227,55 @@ record ConsumerItems(KafkaApplication application, MainFindings findings) {
           info.site(), info.message() + " That profile is taken for development.");
     }
     return part == Part.READER
-        ? items.notChecked(
-            info.site(),
-            info.message(),
-            "Give the consumer isolation.level=read_committed, which changes nothing on topics without transactions.")
+        ? ofReader(info)
         : items.setAside(info.site(), MainFindings.explanationOf(info));
+  }
+
+  private static CheckedItem ofReader(Finding info) {
+    return new Items(MainCheck.ISOLATION_LEVEL)
+        .notChecked(
+            info.site(),
+            MainFindings.explanationOf(info),
+            "Give the consumer isolation.level=read_committed, which changes nothing on topics without transactions.");
+  }
+
+  /**
+   * Returns the items of the infos on readers that are no consumer of the model, as that of a
+   * topology. An info at a send is on the reader in another repository, which has the item.
+   *
+   * @param listed the items of all environments
+   */
+  static Stream<CheckedItem> ofOtherInfos(
+      KafkaApplication application, MainFindings findings, List<CheckedItem> listed) {
+    Set<Site> settled =
+        listed.stream()
+            .filter(item -> item.check() == MainCheck.ISOLATION_LEVEL)
+            .filter(item -> item.outcome() != CheckedItem.Outcome.PASSED)
+            .map(CheckedItem::site)
+            .collect(Collectors.toCollection(HashSet::new));
+    new TransactionalWrites(application).all().forEach(send -> settled.add(send.site()));
+    application.streams().outputs().forEach(output -> settled.add(output.site()));
+    Items items = new Items(MainCheck.ISOLATION_LEVEL);
+    return findings
+        .at(items.check())
+        .filter(info -> !settled.contains(info.site()))
+        .flatMap(info -> MainFindings.itemOf(info, items, ConsumerItems::ofReader));
+  }
+
+  /** Returns the place, or for one in a jar, which no report shows, where the records are used. */
+  private Site inOwnCode(Site site, Consumer consumer) {
+    return Stream.concat(
+            Stream.of(site, consumer.creation()),
+            application.pipelines().stream()
+                .filter(pipeline -> pipeline.consumer().equals(consumer))
+                .map(Pipeline::entry))
+        .filter(each -> each.library().isEmpty())
+        .findFirst()
+        .orElse(site);
+  }
+
+  private String stepFor(Consumer consumer, MainSetting setting) {
+    return SafeSetting.of(setting).stepFor(consumer, application);
   }
 
   private static PassGrounds groundsOf(Candidate safe) {
@@ -218,6 +292,6 @@ record ConsumerItems(KafkaApplication application, MainFindings findings) {
         .variable()
         .map(name -> " unless " + name + " is set")
         .or(() -> candidate.config().unreadSource().map(source -> " unless " + source + " sets it"))
-        .orElse(" as far as the repository shows");
+        .orElse("");
   }
 }

@@ -45,11 +45,7 @@ record LostSetting(Cause cause, Site site, List<String> variables) {
   static Optional<LostSetting> in(ClientConfig config, String key, Site creation) {
     Candidate found = SettingResolver.resolve(config, key, creation, Optional::empty);
     if (found.has(Doubt.UNSEEN_SETTINGS)) {
-      return Optional.of(
-          config
-              .unseen()
-              .map(input -> new LostSetting(Cause.UNSEEN_INPUT, input.site(), List.of()))
-              .orElseGet(() -> new LostSetting(Cause.UNSEEN_ORIGIN, found.site(), List.of())));
+      return Optional.of(ofInput(config, creation));
     } else if (found.has(Doubt.CONDITION)) {
       return Optional.of(new LostSetting(Cause.CONDITION, found.site(), List.of()));
     }
@@ -57,6 +53,15 @@ record LostSetting(Cause cause, Site site, List<String> variables) {
         .setting()
         .filter(any -> found.has(Doubt.UNKNOWN_VALUE))
         .map(setting -> ofValue(setting.value(), setting.site()));
+  }
+
+  /** Returns what has made {@code config} incomplete, whatever the key. */
+  static LostSetting ofInput(ClientConfig config, Site creation) {
+    return config
+        .unseen()
+        .map(input -> new LostSetting(Cause.UNSEEN_INPUT, input.site(), List.of()))
+        .orElseGet(
+            () -> new LostSetting(Cause.UNSEEN_ORIGIN, config.siteOfMissing(creation), List.of()));
   }
 
   /** Returns why {@code value}, which is set at {@code site}, is unknown. */

@@ -5,7 +5,6 @@ import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.DeployedModel;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.rule.Finding;
-import dev.eoslint.analyzer.source.SourceTree;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,11 +34,14 @@ public final class MainCheckSurvey {
     List<CheckedItem> followed =
         Stream.concat(
                 main.failures(each -> !runs.test(each.rule(), each.site().file())),
-                deployed.stream()
-                    .flatMap(model -> in(model.application(), main, read.withLibraries())))
+                deployed.stream().flatMap(model -> in(model.application(), main, read)))
             .toList();
     Map<MainFindings.Place, CheckedItem> worst = new LinkedHashMap<>();
-    Stream.concat(followed.stream(), new UnfollowedItems(read, followed).all(gaps))
+    Stream.of(
+            followed.stream(),
+            ConsumerItems.ofOtherInfos(read.application(), main, followed),
+            new UnfollowedItems(read, followed).all(gaps))
+        .flatMap(Function.identity())
         .sorted(
             Comparator.comparing(CheckedItem::site)
                 .thenComparing(CheckedItem::check)
@@ -51,12 +53,12 @@ public final class MainCheckSurvey {
   }
 
   private static Stream<CheckedItem> in(
-      KafkaApplication application, MainFindings findings, SourceTree sources) {
+      KafkaApplication application, MainFindings findings, ReadApplication read) {
     EffectItems effects = new EffectItems(application, findings);
     return Stream.of(
-            new ConsumerItems(application, findings).all(),
+            new ConsumerItems(application, read, findings).all(),
             new IdItems(application, findings).all(),
-            new UndecidedSettings(application, sources, site -> true)
+            new UndecidedSettings(application, read.withLibraries(), site -> true)
                 .all().stream()
                     .map(each -> new Items(MainCheck.of(each.setting())).notChecked(each.gap())),
             effects.all(),

@@ -67,6 +67,13 @@ final class MainFindings {
                         each.getKey().site(), each.getValue().stream().filter(counts).toList()));
   }
 
+  /** Returns the most severe finding at each place of a check. */
+  Stream<Finding> at(MainCheck check) {
+    return byOwnPlace.keySet().stream()
+        .filter(place -> place.check() == check)
+        .flatMap(place -> about(check, place.site()).stream());
+  }
+
   /** Returns whether a rule of any kind has a warning or error at a place. */
   boolean hasAnyAt(Site site) {
     return ofAnyRule.containsKey(site);

@@ -1,7 +1,9 @@
 package dev.eoslint.analyzer.lint.account;
 
 import dev.eoslint.analyzer.model.ApplicationModule;
+import dev.eoslint.analyzer.model.Candidate.Doubt;
 import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.Environments;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.MainSetting;
@@ -19,6 +21,7 @@ import java.util.stream.Stream;
 
 /** Accounts for the applications of Kafka Streams that ask for exactly-once. */
 record StreamsItems(KafkaApplication application, EffectItems effects) {
+  private static final String GUARANTEE = "processing.guarantee";
 
   Stream<CheckedItem> all() {
     return application.streams().applications().stream()
@@ -38,7 +41,7 @@ record StreamsItems(KafkaApplication application, EffectItems effects) {
   }
 
   private static Optional<Site> guaranteeOf(StreamsApplication streams) {
-    return SettingResolver.possible(streams, "processing.guarantee")
+    return SettingResolver.possible(streams, GUARANTEE)
         .filter(
             setting ->
                 SettingResolver.textOf(setting)
@@ -48,17 +51,37 @@ record StreamsItems(KafkaApplication application, EffectItems effects) {
         .findFirst();
   }
 
+  /** Returns whether each configuration that production may get is exactly-once. */
+  private boolean readsCommitted(StreamsApplication streams) {
+    return new SettingResolver(application)
+        .candidates(streams, GUARANTEE).stream()
+            .filter(each -> !each.has(Doubt.DEPLOYED_PROFILE))
+            .filter(each -> !Environments.isLocal(streams, each.config(), GUARANTEE))
+            .allMatch(
+                each ->
+                    !each.has(Doubt.OVERRIDABLE, Doubt.EXAMPLE)
+                        && each.value()
+                            .filter(text -> text.startsWith("exactly_once"))
+                            .isPresent());
+  }
+
   private Stream<CheckedItem> of(StreamsApplication streams, Site guarantee) {
     return Stream.concat(
         Stream.of(MainSetting.values())
             .map(
                 setting ->
-                    new Items(MainCheck.of(setting))
-                        .passed(
-                            guarantee,
-                            PassGrounds.OfSetting.SET_BY_STREAMS,
-                            "Under exactly-once, Kafka Streams sets %s itself."
-                                .formatted(setting.key()))),
+                    setting == MainSetting.ISOLATION_LEVEL && !readsCommitted(streams)
+                        ? new Items(MainCheck.ISOLATION_LEVEL)
+                            .notChecked(
+                                guarantee,
+                                "Kafka Streams sets isolation.level only under exactly-once, which processing.guarantee may not be.",
+                                "Set processing.guarantee to the constant exactly_once_v2 on every path and in every profile, after all other settings.")
+                        : new Items(MainCheck.of(setting))
+                            .passed(
+                                guarantee,
+                                PassGrounds.OfSetting.SET_BY_STREAMS,
+                                "Under exactly-once, Kafka Streams sets %s itself."
+                                    .formatted(setting.key()))),
         effects.of(guarantee, effectsOf(streams, application).toList()));
   }
 

@@ -6,12 +6,14 @@ import dev.eoslint.analyzer.model.Consumer;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.model.KeyNaming;
 import dev.eoslint.analyzer.model.MainSetting;
 import dev.eoslint.analyzer.model.Pipeline;
 import dev.eoslint.analyzer.model.ProducerCall;
 import dev.eoslint.analyzer.model.SettingValue;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.SourceTree;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -27,17 +29,7 @@ import java.util.stream.Stream;
  */
 public record UndecidedSettings(
     KafkaApplication application, SourceTree sources, Predicate<Site> reported) {
-  private static final List<Check> OF_CONSUMER =
-      List.of(
-          new Check(
-              MainSetting.AUTO_COMMIT,
-              "false",
-              "Auto-commit",
-              " If another mode or loop has no commit but auto-commit, first give it a consumer with settings of its own."),
-          new Check(MainSetting.ISOLATION_LEVEL, "read_committed", "The isolation level", ""));
   private static final String ID = "transactional.id";
-
-  private record Check(MainSetting setting, String safe, String subject, String caution) {}
 
   /** A gap, and the others that say less about the same. */
   public record Undecided(MainSetting setting, CoverageGap gap, Predicate<CoverageGap> replaces) {}
@@ -48,38 +40,41 @@ public record UndecidedSettings(
   }
 
   private Stream<Undecided> ofConsumers() {
-    return application.pipelines().stream()
-        .filter(each -> each.transaction().isPresent() || !each.ownTransactions().isEmpty())
+    return CheckedConsumers.transactionalPipelines(application)
         .flatMap(
-            pipeline -> OF_CONSUMER.stream().flatMap(check -> undecided(check, pipeline).stream()));
+            pipeline ->
+                Stream.of(MainSetting.AUTO_COMMIT, MainSetting.ISOLATION_LEVEL)
+                    .flatMap(setting -> of(setting, pipeline).stream()));
   }
 
-  private Optional<Undecided> undecided(Check check, Pipeline pipeline) {
+  /** Returns the gap of one of the two settings of a consumer, if its value is lost. */
+  Optional<Undecided> of(MainSetting setting, Pipeline pipeline) {
+    SafeSetting safe = SafeSetting.of(setting);
     Consumer consumer = pipeline.consumer();
-    if (AssumedSettings.agreeingOn(check.setting().key(), consumer, application).stream()
-        .anyMatch(source -> decides(source, check))) {
+    if (AssumedSettings.agreeingOn(setting.key(), consumer, application).stream()
+        .anyMatch(source -> decides(source, setting))) {
       return Optional.empty();
     }
     List<Grounds.Gap> ofVerdict =
-        SettingValue.of(consumer.configs(), check.setting().key(), "", consumer.creation())
+        SettingValue.of(consumer.configs(), setting.key(), "", consumer.creation())
             .caveats()
             .gaps();
     return consumer.configs().stream()
         .flatMap(
-            config -> LostSetting.in(config, check.setting().key(), consumer.creation()).stream())
+            config ->
+                LostSetting.in(config, setting.key(), firstAlike(consumer, setting.key())).stream())
         .findFirst()
         .flatMap(
             lost ->
                 gap(
-                    check.subject() + " of a transactional pipeline",
+                    safe.subject() + " of a transactional pipeline",
                     lost,
                     pipeline.entry(),
-                    "Set %s to the constant %s, after all other settings of the consumer.%s"
-                        .formatted(check.setting().key(), check.safe(), check.caution())))
+                    safe.stepFor(consumer, application)))
         .map(
             gap ->
                 new Undecided(
-                    check.setting(),
+                    setting,
                     gap,
                     other ->
                         ofVerdict.stream()
@@ -89,10 +84,38 @@ public record UndecidedSettings(
                                         && open.reason().equals(other.reason()))));
   }
 
-  private static boolean decides(Consumer source, Check check) {
+  /**
+   * Returns the first consumer that a framework makes from the same entries of a file. One entry
+   * there settles them all, so they share a gap.
+   */
+  private Site firstAlike(Consumer consumer, String key) {
+    List<KeyNaming> files = filesLacking(key, consumer);
+    if (files.isEmpty()) {
+      return consumer.creation();
+    }
+    return CheckedConsumers.transactionalPipelines(application)
+        .map(Pipeline::consumer)
+        .filter(
+            other ->
+                other.module().equals(consumer.module()) && filesLacking(key, other).equals(files))
+        .map(Consumer::creation)
+        .filter(reported)
+        .min(Comparator.naturalOrder())
+        .orElse(consumer.creation());
+  }
+
+  /** Returns where a framework would read a key that only unseen settings may have. */
+  private static List<KeyNaming> filesLacking(String key, Consumer consumer) {
+    return consumer.configs().stream()
+        .filter(config -> !config.complete() && config.unreadSource().isEmpty())
+        .filter(config -> !config.mentions(key))
+        .flatMap(config -> config.naming().stream())
+        .toList();
+  }
+
+  private static boolean decides(Consumer source, MainSetting setting) {
     return source.configs().stream()
-        .allMatch(
-            config -> LostSetting.in(config, check.setting().key(), source.creation()).isEmpty());
+        .allMatch(config -> LostSetting.in(config, setting.key(), source.creation()).isEmpty());
   }
 
   private Stream<Undecided> ofIds() {

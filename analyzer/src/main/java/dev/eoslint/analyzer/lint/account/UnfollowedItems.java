@@ -57,16 +57,19 @@ final class UnfollowedItems {
             .map(Endpoint::site)
             .filter(unreached::contains)
             .toList();
+    UnreadCode unread = new UnreadCode(read, gaps);
+    List<CoverageGap> open =
+        transactional.isEmpty()
+            ? List.of()
+            : gaps.stream().filter(gap -> !unread.isNeedless(gap)).toList();
     List<CoverageGap> ofTransactional =
-        gaps.stream().filter(gap -> transactional.contains(moduleOf(gap.site()))).toList();
+        open.stream().filter(gap -> transactional.contains(moduleOf(gap.site()))).toList();
     List<CheckedItem> items =
         Stream.of(
                 new OutsideItems(read.unattached()).all(transactional),
                 new UnfollowedIds(read, withId).all(sends),
-                ofTransactional.stream().flatMap(this::of),
-                gaps.stream()
-                    .filter(gap -> !transactional.isEmpty() && mayHideReader(gap))
-                    .map(new Items(MainCheck.ISOLATION_LEVEL)::notChecked))
+                ofTransactional.stream().flatMap(gap -> of(gap, unread)),
+                open.stream().filter(gap -> mayHideReader(gap, unread)).map(this::ofReader))
             .flatMap(Function.identity())
             .toList();
     return Stream.concat(
@@ -76,14 +79,24 @@ final class UnfollowedItems {
   }
 
   /** A module without transactions can still read what another writes in them. */
-  private boolean mayHideReader(CoverageGap gap) {
-    return gap.kind() == CoverageGap.Kind.UNSUPPORTED_LANGUAGE
-        || gap.kind() == CoverageGap.Kind.UNSUPPORTED_FRAMEWORK
+  private boolean mayHideReader(CoverageGap gap, UnreadCode unread) {
+    return unread.mayConsume(gap)
         || (gap.kind() == CoverageGap.Kind.UNREACHED_CODE
             && listenersIn(gap.site()).findAny().isPresent());
   }
 
-  private Stream<CheckedItem> of(CoverageGap gap) {
+  /** Says why the gap matters, which is not plain in a module without transactions. */
+  private CheckedItem ofReader(CoverageGap gap) {
+    return new Items(MainCheck.ISOLATION_LEVEL)
+        .notChecked(
+            gap.site(),
+            transactional.contains(moduleOf(gap.site()))
+                ? gap.reason()
+                : gap.reason() + " It may read a topic that another module writes in transactions.",
+            gap.remedy());
+  }
+
+  private Stream<CheckedItem> of(CoverageGap gap, UnreadCode unread) {
     return switch (gap.kind()) {
       case DEAD_CODE ->
           listenersIn(gap.site())
@@ -93,6 +106,7 @@ final class UnfollowedItems {
           listenersIn(gap.site()).limit(1).map(any -> Items.EFFECTS.notChecked(gap));
       case UNRESOLVED_FACTORY ->
           Stream.of(MainCheck.AUTO_COMMIT, MainCheck.ISOLATION_LEVEL, MainCheck.EFFECTS)
+              .filter(check -> check == MainCheck.EFFECTS || !unread.lacksOnlyFunction(gap))
               .map(check -> new Items(check).notChecked(gap));
       case UNSUPPORTED_FRAMEWORK,
           UNSUPPORTED_LANGUAGE,
