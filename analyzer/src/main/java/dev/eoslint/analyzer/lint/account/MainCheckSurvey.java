@@ -37,10 +37,11 @@ public final class MainCheckSurvey {
                 deployed.stream().flatMap(model -> in(model.application(), main, read)))
             .toList();
     Map<MainFindings.Place, CheckedItem> worst = new LinkedHashMap<>();
+    UnfollowedItems unfollowed = new UnfollowedItems(read, followed);
     Stream.of(
-            followed.stream(),
+            followed.stream().filter(item -> !unfollowed.dispute(item)),
             ConsumerItems.ofOtherInfos(read.application(), main, followed),
-            new UnfollowedItems(read, followed).all(gaps))
+            unfollowed.all(gaps))
         .flatMap(Function.identity())
         .sorted(
             Comparator.comparing(CheckedItem::site)

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 final class UnfollowedItems {
   private final ReadApplication read;
   private final Modules modules;
+  private final OutsideItems outside;
   private final List<CheckedItem> followed;
   private final Set<ApplicationModule> transactional = new HashSet<>();
   private final Set<ApplicationModule> withId = new HashSet<>();
@@ -38,6 +39,16 @@ final class UnfollowedItems {
     followed.stream()
         .filter(item -> item.check() == MainCheck.EFFECTS)
         .forEach(item -> transactional.add(moduleOf(item.site())));
+    this.outside = OutsideItems.of(read.unattached(), transactional);
+  }
+
+  /**
+   * Returns whether an item has passed on a setting that an unread file may replace. That file has
+   * the item then.
+   */
+  boolean dispute(CheckedItem item) {
+    return item.outcome() == CheckedItem.Outcome.PASSED
+        && outside.mayReplace(item.check(), moduleOf(item.site()));
   }
 
   private void addWithLibraries(ApplicationModule module, Set<ApplicationModule> all) {
@@ -66,7 +77,7 @@ final class UnfollowedItems {
         open.stream().filter(gap -> transactional.contains(moduleOf(gap.site()))).toList();
     List<CheckedItem> items =
         Stream.of(
-                new OutsideItems(read.unattached()).all(transactional),
+                outside.all(),
                 new UnfollowedIds(read, withId).all(sends),
                 ofTransactional.stream().flatMap(gap -> of(gap, unread)),
                 open.stream().filter(gap -> mayHideReader(gap, unread)).map(this::ofReader))

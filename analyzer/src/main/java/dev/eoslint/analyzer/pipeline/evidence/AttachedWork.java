@@ -27,7 +27,9 @@ public record AttachedWork(FlowCode code, FactCollector facts) {
       return;
     }
     List<Site> begins = beginsAround(event);
-    if (!begins.isEmpty() && BlindSpots.matters(attached, event, code)) {
+    if (!begins.isEmpty()
+        && !onlyFillsStatement(attached, event)
+        && BlindSpots.matters(attached, event, code)) {
       facts.see(
           new UnreadCall(
               attached.place(),
@@ -36,6 +38,16 @@ public record AttachedWork(FlowCode code, FactCollector facts) {
               /* inProcess= */ false,
               begins));
     }
+  }
+
+  /**
+   * Returns whether the code is an argument of a write that is judged, such as a statement's
+   * setter.
+   */
+  private boolean onlyFillsStatement(Event.Attached attached, Event event) {
+    return event.site().contains(attached.place())
+        && code.has(
+            other -> other.what() instanceof Event.Judged && other.site().equals(event.site()));
   }
 
   private List<Site> beginsAround(Event event) {

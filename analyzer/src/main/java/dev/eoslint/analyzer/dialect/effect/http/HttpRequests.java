@@ -153,12 +153,19 @@ public final class HttpRequests {
    */
   private static boolean isMislabelled(String verb, Draft draft, Invocation request) {
     return ownNames(draft, request)
-        .filter(Guess.AMOUNT_CHANGING_METHOD::matches)
+        .filter(HttpRequests::changesAmount)
         .anyMatch(
             name ->
                 verb.equals("PUT")
                     || (verb.equals("GET")
                         && (Words.of(name).size() == 1 || DroppedResults.includes(request))));
+  }
+
+  /** Returns whether a name is like "decrease" or "addPoints". */
+  private static boolean changesAmount(String name) {
+    return Guess.AMOUNT_CHANGING_METHOD.matches(name)
+        || (OperationName.of(name).adds()
+            && Words.of(name).stream().anyMatch(Guess.AMOUNT_WORD::matches));
   }
 
   /** Looks at the first and last word of the last segment of the path. */
