@@ -12,7 +12,7 @@ final class MapCommandTest {
 
   private static final String LISTENER = "src/main/java/Pricing.java";
   private static final String PROPERTIES = "src/main/resources/application.properties";
-  private static final String PREFIX = "spring.kafka.producer.transaction-id-prefix=${POD_NAME}-";
+  private static final String PREFIX = "spring.kafka.producer.transaction-id-prefix=${HOSTNAME}-";
   private static final String COMMITTED = "--format=markdown=docs/map.md";
   private static final String SEND = "kafka.send(\"priced\", id).join();";
 
@@ -64,7 +64,7 @@ final class MapCommandTest {
 
   @Test
   void fencedContainerLosesItsEffectsToo() throws IOException {
-    project.replace(PROPERTIES, "${POD_NAME}", "pricing");
+    project.replace(PROPERTIES, "${HOSTNAME}", "pricing");
     project.replace(
         LISTENER,
         "kafka.send(",

@@ -184,6 +184,9 @@ final class FixSafetyTest {
     project
         .listener("")
         .write(
+            "src/main/java/Totals.java",
+            "import org.apache.kafka.streams.StreamsBuilder; class Totals { void add(StreamsBuilder builder) { builder.stream(\"in\").to(\"out\"); } }")
+        .write(
             PROPERTIES,
             PREFIX
                 + "spring.kafka.properties.acks=1\nspring.kafka.streams.application-id=totals\n");

@@ -104,14 +104,14 @@ final class OutlinesTest {
     Path client =
         Files.createDirectories(project.resolve(output).resolve("bank")).resolve("PayoutsApi.java");
     String code =
-        "package bank; public class PayoutsApi { ApiClient apiClient; public void createPayout(String body) { apiClient.invokeAPI(\"/payouts\", \"PUT\", body); } }";
+        "package bank; public class PayoutsApi { ApiClient apiClient; public void createPayout(String body) { apiClient.invokeAPI(\"/payouts\", \"DELETE\", body); } }";
     LintRequest request = new LintRequest(project, List.of(project), LintSettings.defaults());
     LintSession session = ShippedLinter.INSTANCE.openSession();
 
     assertThat(effects(session.lint(request, () -> false))).hasSize(1);
     Files.writeString(client, code);
     assertThat(effects(session.lint(request, () -> false))).isEmpty();
-    Files.writeString(client, code.replace("PUT", "POST"));
+    Files.writeString(client, code.replace("DELETE", "POST"));
     assertThat(effects(session.lint(request, () -> false))).hasSize(1);
     Files.writeString(client, "package bank; class {{");
     assertThat(effects(session.lint(request, () -> false))).hasSize(1);

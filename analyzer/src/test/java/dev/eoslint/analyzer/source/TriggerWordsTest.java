@@ -23,7 +23,7 @@ final class TriggerWordsTest {
   @ParameterizedTest
   @EnumSource(
       mode = EnumSource.Mode.EXCLUDE,
-      names = {"JAVA", "MESSAGE_SCHEMA"})
+      names = {"JAVA", "MESSAGE_SCHEMA", "OTHER_TEXT"})
   void seeksConfigurationWordsInAllOtherFilesWhateverTheirCase(FileKind kind) {
     assertThat(matter(kind, "Bootstrap-Servers: a")).isTrue();
     assertThat(matter(kind, "KafkaProducer")).isFalse();

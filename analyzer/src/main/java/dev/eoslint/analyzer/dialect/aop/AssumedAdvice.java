@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.aop;
 
+import dev.eoslint.analyzer.dialect.effect.call.Interception;
 import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Expression;

@@ -1,8 +1,8 @@
 package dev.eoslint.analyzer.dialect.effect;
 
-import dev.eoslint.analyzer.dialect.aop.Interception;
 import dev.eoslint.analyzer.dialect.effect.call.EffectPlacement;
 import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
+import dev.eoslint.analyzer.dialect.effect.call.Interception;
 import dev.eoslint.analyzer.dialect.effect.call.StoreSetup;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
 import dev.eoslint.analyzer.dialect.effect.catalogue.HarmlessLibraries;

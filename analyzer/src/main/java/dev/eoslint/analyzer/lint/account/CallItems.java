@@ -3,7 +3,6 @@ package dev.eoslint.analyzer.lint.account;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.Effect.Repetition;
-import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
@@ -38,6 +37,14 @@ record CallItems(MainFindings findings, Objections objections) {
       return Stream.of(Items.EFFECTS.failed(site, repeats));
     }
     Optional<Objections.Objection> objection = objections.to(effect);
+    if (effect.grounds().isPresent()
+        && objection.filter(Objections.Objection::onlyLoss).isPresent()) {
+      return Stream.of(
+          Items.EFFECTS.notApplicable(
+              site,
+              "A repeat of '%s' leaves the same state. Its gap is about a loss, which no main check covers."
+                  .formatted(effect.call())));
+    }
     return Stream.of(
         passed(effect, site)
             .filter(any -> objection.isEmpty())
@@ -46,9 +53,12 @@ record CallItems(MainFindings findings, Objections objections) {
             .orElseGet(() -> withoutGrounds(effect, site)));
   }
 
-  /** Returns the item of a call that only its name shows to be a query. A POST says otherwise. */
+  /**
+   * Returns the item of a call that only its name shows to be a query. A POST that is no search may
+   * do more.
+   */
   private static CheckedItem ofApparentRead(Effect effect, Site site) {
-    return effect.kind() == EffectKind.HTTP
+    return effect.basis() == Effect.Basis.UNKNOWN_EFFECT
         ? Items.EFFECTS.notChecked(
             site,
             "Only its path suggests that the POST of '%s' is a query.".formatted(effect.call()),

@@ -57,10 +57,12 @@ final class EffectItems {
                         && each.effect().repetition() != Effect.Repetition.READS_ONLY)
             .toList();
     rolledBack.forEach(each -> byBegin.remove(each.transaction(), List.of()));
+    PartialTransactions partial = new PartialTransactions(application, findings);
+    partial.pieces().forEach(site -> byBegin.remove(site, List.of()));
     return Stream.of(
             notRun.stream(),
             evident.switchedOff().stream().map(EffectItems::ofSwitchedOff),
-            new PartialTransactions(application, findings).all(),
+            partial.all(),
             rolledBack.stream().map(EffectItems::ofRolledBack),
             byBegin.entrySet().stream().flatMap(each -> of(each.getKey(), each.getValue())),
             unread.beside(
@@ -107,7 +109,7 @@ final class EffectItems {
 
   static boolean isProvenRead(Effect effect) {
     return effect.repetition() == Effect.Repetition.READS_ONLY
-        && effect.basis() != Effect.Basis.SEEMS_REPEATABLE;
+        && effect.basis() == Effect.Basis.CODE;
   }
 
   /**
@@ -122,7 +124,7 @@ final class EffectItems {
             Items.EFFECTS.passed(
                 begin,
                 PassGrounds.OfCall.NO_EFFECT,
-                "No call in this transaction has an effect that a retry could repeat."))
+                "Outside Kafka, this transaction changes nothing that a retry could repeat."))
         : effects.stream().flatMap(calls::of);
   }
 

@@ -39,7 +39,7 @@ public final class MainCheckSurvey {
     Map<MainFindings.Place, CheckedItem> worst = new LinkedHashMap<>();
     UnfollowedItems unfollowed = new UnfollowedItems(read, followed);
     Stream.of(
-            followed.stream().filter(item -> !unfollowed.dispute(item)),
+            followed.stream().flatMap(item -> unfollowed.unlessDisputed(item, gaps).stream()),
             ConsumerItems.ofOtherInfos(read.application(), main, followed),
             unfollowed.all(gaps))
         .flatMap(Function.identity())

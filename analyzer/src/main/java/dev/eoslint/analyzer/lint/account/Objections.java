@@ -20,8 +20,9 @@ final class Objections {
    * One doubt about a call, or a run that repeats it.
    *
    * @param remedy empty if the verdict has none
+   * @param onlyLoss whether it leaves open if the call can be lost, and not what a repeat does
    */
-  record Objection(String reason, Optional<String> remedy) {}
+  record Objection(String reason, Optional<String> remedy, boolean onlyLoss) {}
 
   Objections(List<Flow> flows) {
     flows.stream().filter(flow -> flow.review().isSearched()).forEach(this::add);
@@ -43,8 +44,13 @@ final class Objections {
         .gaps()
         .forEach(
             gap ->
-                byCall.putIfAbsent(
-                    gap.site(), new Objection(gap.reason(), Optional.of(gap.remedy()))));
+                add(
+                    gap.site(),
+                    new Objection(
+                        gap.reason(),
+                        Optional.of(gap.remedy()),
+                        gap.doubt() == Grounds.Doubt.LOSS
+                            || gap.kind() == Grounds.GapKind.UNREACHED_CALL)));
     grounds.weaknesses().stream()
         .filter(
             weakness ->
@@ -52,8 +58,12 @@ final class Objections {
                     || weakness.harm() == Grounds.Harm.REPETITION)
         .forEach(
             weakness ->
-                byCall.putIfAbsent(
-                    weakness.site(), new Objection(weakness.text(), Optional.empty())));
+                add(weakness.site(), new Objection(weakness.text(), Optional.empty(), false)));
+  }
+
+  private void add(Site call, Objection objection) {
+    byCall.merge(
+        call, objection, (first, later) -> first.onlyLoss() && !later.onlyLoss() ? later : first);
   }
 
   Optional<Objection> to(Effect effect) {

@@ -28,28 +28,38 @@ record PartialTransactions(KafkaApplication application, MainFindings findings) 
     return Stream.concat(ofUnfinished(), ofSendsWithoutTransaction());
   }
 
+  /**
+   * Returns the begins and sends that show only a piece of their transaction, and so cannot clear
+   * it.
+   */
+  Stream<Site> pieces() {
+    Set<Site> committed = committed();
+    return application.protocol().evident().transactions().stream()
+        .filter(each -> each.bySend() || (each.leftOpen() && !committed.contains(each.site())))
+        .map(EvidentTransaction::site);
+  }
+
+  private Set<Site> committed() {
+    return application.transactions().stream()
+        .filter(each -> !each.ends(TransactionEnd.Outcome.COMMITTED).isEmpty())
+        .map(TransactionScope::begin)
+        .collect(Collectors.toSet());
+  }
+
   /** A begin in one callback and a commit in another leave open what runs in between. */
   private Stream<CheckedItem> ofUnfinished() {
     Set<Site> begins =
         application.transactions().stream()
             .map(TransactionScope::begin)
             .collect(Collectors.toSet());
-    Set<Site> committed =
-        application.transactions().stream()
-            .filter(each -> !each.ends(TransactionEnd.Outcome.COMMITTED).isEmpty())
-            .map(TransactionScope::begin)
-            .collect(Collectors.toSet());
-    boolean continued =
-        application.protocol().evident().transactions().stream()
-            .anyMatch(
-                each ->
-                    each.reach() == EvidentTransaction.Reach.RUN && !begins.contains(each.site()));
+    Set<Site> committed = committed();
+
     return application.protocol().evident().transactions().stream()
         .filter(
             each ->
-                !continued
-                    && each.leftOpen()
-                    && begins.contains(each.site())
+                each.leftOpen()
+                    && (begins.contains(each.site())
+                        || each.reach() == EvidentTransaction.Reach.RUN)
                     && !committed.contains(each.site()))
         .map(
             each ->

@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.project.Modules;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -43,12 +44,37 @@ final class UnfollowedItems {
   }
 
   /**
-   * Returns whether an item has passed on a setting that an unread file may replace. That file has
-   * the item then.
+   * Returns what is left of an item that has passed on a setting. It goes if an unread file may
+   * replace the value, or another profile fails, since those have the item. A gap on the setting
+   * leaves it not checked.
    */
-  boolean dispute(CheckedItem item) {
-    return item.outcome() == CheckedItem.Outcome.PASSED
-        && outside.mayReplace(item.check(), moduleOf(item.site()));
+  Optional<CheckedItem> unlessDisputed(CheckedItem item, List<CoverageGap> gaps) {
+    if (item.outcome() != CheckedItem.Outcome.PASSED || item.check() == MainCheck.EFFECTS) {
+      return Optional.of(item);
+    }
+    ApplicationModule module = moduleOf(item.site());
+    Optional<CoverageGap> doubt =
+        gaps.stream()
+            .filter(
+                gap ->
+                    gap.kind() == CoverageGap.Kind.UNKNOWN_SETTING
+                        && !gap.headline()
+                        && gap.site().equals(item.site()))
+            .findFirst();
+    if (outside.mayReplace(item.check(), module)
+        || (doubt.isPresent() && fails(item.check(), module))) {
+      return Optional.empty();
+    }
+    return Optional.of(doubt.map(new Items(item.check())::notChecked).orElse(item));
+  }
+
+  private boolean fails(MainCheck check, ApplicationModule module) {
+    return followed.stream()
+        .anyMatch(
+            item ->
+                item.check() == check
+                    && item.outcome() == CheckedItem.Outcome.FAILED
+                    && moduleOf(item.site()).equals(module));
   }
 
   private void addWithLibraries(ApplicationModule module, Set<ApplicationModule> all) {

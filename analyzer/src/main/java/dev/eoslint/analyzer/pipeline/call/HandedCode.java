@@ -1,6 +1,6 @@
 package dev.eoslint.analyzer.pipeline.call;
 
-import dev.eoslint.analyzer.dialect.aop.Interception;
+import dev.eoslint.analyzer.dialect.effect.call.Interception;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.query.Reporting;
 import dev.eoslint.analyzer.engine.query.Syntax;
@@ -8,7 +8,9 @@ import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.UnfollowedCall;
 import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.facts.Event;
+import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.knowledge.names.Guess;
+import dev.eoslint.analyzer.knowledge.names.Guesser;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TaskHooks;
@@ -39,7 +41,7 @@ final class HandedCode {
     for (AbstractValue argument : call.arguments()) {
       for (HeapObject object : call.state().objects(argument, HeapObject.class)) {
         if (object instanceof HeapObject.Closure closure) {
-          add(closure.code().site(), true, () -> works(closure), call, found);
+          add(closure.code().site(), !onlyConverts(closure), () -> works(closure), call, found);
         } else if (object instanceof HeapObject.Instance instance && !onlyLooks(call)) {
           add(
               instance.type().declaration().site(),
@@ -95,6 +97,12 @@ final class HandedCode {
               Optional.of("The code that is given to '%s'".formatted(call.method()))
                   .filter(any -> inline)));
     }
+  }
+
+  /** Returns whether it is a reference such as {@code mapper::toDomain}. */
+  private static boolean onlyConverts(HeapObject.Closure closure) {
+    return closure.code() instanceof Expression.MethodReference reference
+        && CallDefaults.answers(reference.name(), Guesser.SILENT);
   }
 
   private boolean works(HeapObject.Closure closure) {

@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.SynchronizedTransactions;
 import dev.eoslint.analyzer.facts.TransactionBoundary;
+import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.Claim;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Site;
@@ -123,6 +124,10 @@ public final class UnreadCalls {
   }
 
   private boolean staysInProcess(UnfollowedCall call) {
+    // What a stream or a client has written has a row of its own.
+    if (call.arguments().isEmpty() && Guess.RELEASING_METHOD.matches(call.method())) {
+      return true;
+    }
     return commands.roleInTransaction(call) == Commands.Role.HARMLESS
         && !commands.targetOf(call).isExternal()
         && call.type().flatMap(JavaType::symbol).filter(TypeSymbol::isInterface).isEmpty();

@@ -30,14 +30,29 @@ public record AttachedWork(FlowCode code, FactCollector facts) {
     if (!begins.isEmpty()
         && !onlyFillsStatement(attached, event)
         && BlindSpots.matters(attached, event, code)) {
+      String reason = attached.work().get() + " may run in a transaction, and was not followed.";
       facts.see(
           new UnreadCall(
-              attached.place(),
-              attached.work().get() + " may run in a transaction, and was not followed.",
+              placeOf(attached, reason),
+              reason,
               "Check that it is safe to repeat, and suppress 'not-checked' there with a reason.",
               /* inProcess= */ false,
               begins));
     }
+  }
+
+  /**
+   * Returns where to review it. All uses of an annotation run the same code, so the first stands
+   * for them.
+   */
+  private Site placeOf(Event.Attached attached, String reason) {
+    return facts.seen(UnreadCall.class).stream()
+        .filter(
+            earlier ->
+                attached.matters() == Event.Matters.ALWAYS && earlier.reason().equals(reason))
+        .map(UnreadCall::site)
+        .findFirst()
+        .orElse(attached.place());
   }
 
   /**

@@ -224,6 +224,6 @@ public final class Accesses {
 
   public static boolean seemsToRead(Effect effect) {
     return effect.repetition() == Effect.Repetition.READS_ONLY
-        && effect.basis() == Basis.SEEMS_REPEATABLE;
+        && (effect.basis() == Basis.SEEMS_REPEATABLE || effect.basis() == Basis.UNKNOWN_EFFECT);
   }
 }

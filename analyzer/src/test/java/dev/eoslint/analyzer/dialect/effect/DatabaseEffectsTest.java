@@ -106,10 +106,20 @@ class DatabaseEffectsTest {
     assertThat(effects.get(0).reason()).contains("'Payment' has a generated id");
   }
 
+  @Test
+  void overwritingALoadedEntityLeavesTheSameState() throws IOException {
+    assertThat(
+            project()
+                .effects(
+                    "Payments payments;",
+                    "Payment p = payments.findById(1L).orElseThrow(); p.setReference(\"x\"); payments.save(p);"))
+        .extracting(Effect::repetition)
+        .containsExactly(Effect.Repetition.SAME_END_STATE);
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "Payment p = payments.findById(1L).orElseThrow(); p.setReference(\"x\"); payments.save(p);",
         "Payment p = payments.findByReference(record.key()).orElse(new Payment());"
             + " payments.save(p);",
         "Payment p = new Payment(); p.setId(Long.valueOf(record.key())); payments.save(p);",

@@ -59,7 +59,9 @@ public final class HttpRequests {
       // A connection that is written to gives its answer in a later call.
       return DroppedResults.includes(request) && !request.typeName().endsWith("URLConnection")
           ? WriteDescription.unknown(Basis.SEEMS_REPEATABLE).carrying(draft.keys(request))
-          : WriteDescription.apparentRead();
+          : draft.url().filter(HttpRequests::searches).isPresent()
+              ? WriteDescription.apparentRead()
+              : WriteDescription.read().basedOn(Basis.UNKNOWN_EFFECT);
     } else if ((Queries.isMadeByQuery(request) && !isCommandInTransaction(draft, request))
         || draft.body().filter(body -> Queries.carriesNothing(body, request)).isPresent()) {
       // A method's name or shape is too little for a verdict.
@@ -153,19 +155,12 @@ public final class HttpRequests {
    */
   private static boolean isMislabelled(String verb, Draft draft, Invocation request) {
     return ownNames(draft, request)
-        .filter(HttpRequests::changesAmount)
+        .filter(Guess.AMOUNT_CHANGING_METHOD::matches)
         .anyMatch(
             name ->
                 verb.equals("PUT")
                     || (verb.equals("GET")
                         && (Words.of(name).size() == 1 || DroppedResults.includes(request))));
-  }
-
-  /** Returns whether a name is like "decrease" or "addPoints". */
-  private static boolean changesAmount(String name) {
-    return Guess.AMOUNT_CHANGING_METHOD.matches(name)
-        || (OperationName.of(name).adds()
-            && Words.of(name).stream().anyMatch(Guess.AMOUNT_WORD::matches));
   }
 
   /** Looks at the first and last word of the last segment of the path. */
@@ -177,6 +172,12 @@ public final class HttpRequests {
         && !(name.changes() && !words.contains("search"))
         && (Guess.QUERY_PATH_WORD.matches(words.get(0))
             || Guess.QUERY_PATH_WORD.matches(words.get(words.size() - 1)));
+  }
+
+  /** Returns whether the path names a search. A validation or a login may also change something. */
+  private static boolean searches(AbstractValue url) {
+    return Words.of(lastSegment(url.asValue()).orElse("")).stream()
+        .anyMatch(Guess.SEARCH_PATH_WORD::matches);
   }
 
   private static Optional<String> lastSegment(Value url) {

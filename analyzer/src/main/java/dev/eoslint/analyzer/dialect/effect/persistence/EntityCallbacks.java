@@ -1,6 +1,6 @@
 package dev.eoslint.analyzer.dialect.effect.persistence;
 
-import dev.eoslint.analyzer.dialect.aop.Interception;
+import dev.eoslint.analyzer.dialect.effect.call.Interception;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.facts.Event;

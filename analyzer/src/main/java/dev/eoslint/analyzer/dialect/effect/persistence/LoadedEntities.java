@@ -45,13 +45,16 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
   /** A read-modify-write of a field that the database has yet to see. */
   private record Modified(Check column) implements PathFact {}
 
-  /** A field of this row has got a value that depends on its earlier one. */
-  private record Derived(Check column) implements PathFact {}
-
   private final EntityMappings mappings;
   private final EffectReporter reporter;
   private final EntityCallbacks callbacks;
   private final Set<Check> savedExplicitly = new HashSet<>();
+
+  /**
+   * The queries of whose rows some path computes a field from its old value. A fact of the path
+   * would not do, since a replayed call summary lacks it.
+   */
+  private final Set<Site> recomputed = new HashSet<>();
 
   private final DetachedEntities detached = new DetachedEntities();
   private final CascadedChildren children;
@@ -171,13 +174,10 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
       StoreLog.writes(Write.of(column.store(), Write.Kind.COLUMN), atCaller(assignment));
       callbacks.attach(assignment.type(), EntityCallbacks.Change.SAVE, assignment);
     }
+    if (accumulates || dependsOnItself(column, assignment)) {
+      recomputed.add(column.site());
+    }
     if (!accumulates) {
-      if (Checks.among(
-                  Sources.of(assignment.arguments().get(0), assignment.state()), assignment.state())
-              .contains(column)
-          && !IdempotencyNames.isBookkeeping(column.column().orElseThrow())) {
-        assignment.state().addFact(new Derived(column));
-      }
       Optional<String> value = constant(assignment.arguments().get(0), assignment.state());
       Write write = new Write(column.store(), Write.Kind.COLUMN, column.column(), value, Set.of());
       reporter.writes(write, EffectReporter.callOf(assignment), assignment);
@@ -192,6 +192,12 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
           describe(column),
           atCaller(assignment));
     }
+  }
+
+  private static boolean dependsOnItself(Check column, Invocation assignment) {
+    State state = assignment.state();
+    return Checks.among(Sources.of(assignment.arguments().get(0), state), state).contains(column)
+        && !IdempotencyNames.isBookkeeping(column.column().orElseThrow());
   }
 
   private static boolean accumulates(Check column, AbstractValue value, Invocation write) {
@@ -267,14 +273,14 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
   boolean isOnlyOverwritten(AbstractValue entity, State state) {
     return entity.references().isEmpty()
         && query(entity, state)
-            .filter(row -> row.kind() == Check.Kind.LOOKUP)
+            .filter(row -> row.kind() == Check.Kind.LOOKUP && !recomputed.contains(row.site()))
             .filter(
                 row ->
-                    Stream.concat(
-                            state.allStatuses(Derived.class).stream().map(Derived::column),
-                            Checks.made(state).stream()
-                                .filter(read -> read.kind() == Check.Kind.UNTRACKED))
-                        .noneMatch(column -> column.site().equals(row.site())))
+                    Checks.made(state).stream()
+                        .noneMatch(
+                            read ->
+                                read.kind() == Check.Kind.UNTRACKED
+                                    && read.site().equals(row.site())))
             .isPresent();
   }
 

@@ -14,7 +14,7 @@ public final class ColonySurvey {
   public ColonySurvey(String bootstrapServers) {
     Properties config = new Properties();
     config.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers);
-    config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "survey-" + System.getenv("POD_NAME"));
+    config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "survey-" + System.getenv("HOSTNAME"));
     producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
     producer.initTransactions();
   }

@@ -14,7 +14,7 @@ public final class BuoyReadingWriter {
     Properties config = new Properties();
     config.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers);
     // eoslint:ignore[hardcoded-transactional-id] one instance for now // expect: unused-suppression
-    config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "buoys-" + System.getenv("POD_NAME"));
+    config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "buoys-" + System.getenv("HOSTNAME"));
     producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
     producer.initTransactions();
   }

@@ -1,4 +1,4 @@
-package dev.eoslint.analyzer.dialect.aop;
+package dev.eoslint.analyzer.dialect.effect.call;
 
 import dev.eoslint.analyzer.dialect.effect.catalogue.HarmlessLibraries;
 import dev.eoslint.analyzer.engine.query.CallStack;
