@@ -1,6 +1,6 @@
 package dev.eoslint.analyzer.dialect.aop;
 
-import dev.eoslint.analyzer.dialect.effect.call.Interception;
+import dev.eoslint.analyzer.dialect.effect.call.IdleCode;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds the aspects, interceptors and advisors in the sources that do more than observe. */
-public record Aspects(JavaProject project, Interception interception) {
+public record Aspects(JavaProject project, IdleCode idleCode) {
 
   static final Set<String> ADVICE =
       Set.of("Around", "Before", "After", "AfterReturning", "AfterThrowing");
@@ -60,7 +60,7 @@ public record Aspects(JavaProject project, Interception interception) {
       MethodSymbol method = new MethodSymbol(type, declared);
       for (Annotation annotation : declared.annotations()) {
         if (ADVICE.contains(annotation.simpleName())
-            && !interception.onlyObserves(method, annotation.simpleName().equals("Around"))) {
+            && !onlyObserves(method, annotation.simpleName().equals("Around"), idleCode)) {
           found.add(
               new Aspect(
                   declared.nameSite(),
@@ -80,7 +80,12 @@ public record Aspects(JavaProject project, Interception interception) {
   }
 
   private boolean works(MethodSymbol advice) {
-    return !interception.onlyObserves(advice, /* around= */ false);
+    return !idleCode.isIdle(advice);
+  }
+
+  /** Returns whether {@code advice} does no work and, if it is around a call, makes it once. */
+  static boolean onlyObserves(MethodSymbol advice, boolean around, IdleCode idleCode) {
+    return (!around || ProceedingAdvice.proceedsOnce(advice)) && idleCode.isIdle(advice);
   }
 
   /** A CDI interceptor applies where one of its own annotations, the binding, stands. */
@@ -91,7 +96,7 @@ public record Aspects(JavaProject project, Interception interception) {
             .filter(name -> !LibraryName.NON_BINDING_ANNOTATION.matches(name))
             .toList();
     type.declaredMethods(method -> method.hasAnnotation("AroundInvoke"))
-        .filter(method -> !interception.onlyObserves(method, /* around= */ true))
+        .filter(method -> !onlyObserves(method, /* around= */ true, idleCode))
         .forEach(
             method ->
                 found.add(

@@ -1,6 +1,6 @@
 package dev.eoslint.analyzer.dialect.aop;
 
-import dev.eoslint.analyzer.dialect.effect.call.Interception;
+import dev.eoslint.analyzer.dialect.effect.call.IdleCode;
 import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Expression;
@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds the advice that a verdict takes to be harmless without having run it as it is written. */
-public record AssumedAdvice(JavaProject project, Interception interception) {
+public record AssumedAdvice(JavaProject project, IdleCode idleCode) {
 
   /** What is assumed of a pipeline that calls a method to which the advice may apply. */
   public record Assumption(Site site, String text, Predicate<Callee> mayApply) {}
@@ -43,7 +43,7 @@ public record AssumedAdvice(JavaProject project, Interception interception) {
         callee -> new Pointcut(advice, callee, 0).of(annotation) != Pointcut.Match.NO;
     Site name = advice.declaration().nameSite();
     if (name.library().isPresent()
-        && !interception.onlyObserves(advice, annotation.simpleName().equals("Around"))) {
+        && !Aspects.onlyObserves(advice, annotation.simpleName().equals("Around"), idleCode)) {
       String text = "'%s', an aspect of a library, does no work and hides no failure.";
       return Stream.of(new Assumption(name, text.formatted(advice.displayName()), mayApply));
     }

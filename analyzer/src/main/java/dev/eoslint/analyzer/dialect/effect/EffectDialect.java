@@ -2,7 +2,7 @@ package dev.eoslint.analyzer.dialect.effect;
 
 import dev.eoslint.analyzer.dialect.effect.call.EffectPlacement;
 import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
-import dev.eoslint.analyzer.dialect.effect.call.Interception;
+import dev.eoslint.analyzer.dialect.effect.call.IdleCode;
 import dev.eoslint.analyzer.dialect.effect.call.StoreSetup;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
 import dev.eoslint.analyzer.dialect.effect.catalogue.HarmlessLibraries;
@@ -95,7 +95,7 @@ public final class EffectDialect implements Dialect {
     MapperFiles files = new MapperFiles(project);
     EntityMappings mappings = new EntityMappings(catalogue, keys);
     EntityCallbacks callbacks =
-        new EntityCallbacks(project, module.facts(), new Interception(harmless.get()));
+        new EntityCallbacks(project, module.facts(), new IdleCode(harmless.get()));
     LoadedEntities loaded = new LoadedEntities(mappings, reporter, callbacks);
     InterfaceClients clients = new InterfaceClients(catalogue, reporter, interceptors);
     MapperStatements statements = new MapperStatements(catalogue, executions, files);

@@ -7,7 +7,7 @@ import dev.eoslint.analyzer.dialect.aop.Callee;
 import dev.eoslint.analyzer.dialect.aop.Callee.Mark;
 import dev.eoslint.analyzer.dialect.aop.ClientHandlers;
 import dev.eoslint.analyzer.dialect.aop.Weaver;
-import dev.eoslint.analyzer.dialect.effect.call.Interception;
+import dev.eoslint.analyzer.dialect.effect.call.IdleCode;
 import dev.eoslint.analyzer.dialect.effect.catalogue.HarmlessLibraries;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.query.CallStack;
@@ -66,14 +66,13 @@ public final class Attachments implements CallObserver, FrameworkModel {
       HarmlessLibraries libraries) {
     this.facts = facts;
     this.known = annotations;
-    this.functions = new HandedCode(new Interception(libraries));
-    this.assumed =
-        new Deferred<>(() -> new AssumedAdvice(project, new Interception(libraries)).find());
+    this.functions = new HandedCode(new IdleCode(libraries));
+    this.assumed = new Deferred<>(() -> new AssumedAdvice(project, new IdleCode(libraries)).find());
     this.aspects =
         new Deferred<>(
             () ->
                 Stream.concat(
-                        new Aspects(project, new Interception(libraries)).find().stream(),
+                        new Aspects(project, new IdleCode(libraries)).find().stream(),
                         new ClientHandlers(project).find().stream())
                     .toList());
   }

@@ -1,6 +1,6 @@
 package dev.eoslint.analyzer.pipeline.call;
 
-import dev.eoslint.analyzer.dialect.effect.call.Interception;
+import dev.eoslint.analyzer.dialect.effect.call.IdleCode;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.query.Reporting;
 import dev.eoslint.analyzer.engine.query.Syntax;
@@ -29,11 +29,11 @@ import java.util.function.BooleanSupplier;
  */
 final class HandedCode {
 
-  private final Interception interception;
+  private final IdleCode idleCode;
   private final Map<Site, Boolean> working = new HashMap<>();
 
-  HandedCode(Interception interception) {
-    this.interception = interception;
+  HandedCode(IdleCode idleCode) {
+    this.idleCode = idleCode;
   }
 
   List<Event.Attached> givenTo(Invocation call) {
@@ -107,7 +107,7 @@ final class HandedCode {
 
   private boolean works(HeapObject.Closure closure) {
     return Syntax.declaredAround(closure.code().site(), closure.in())
-        .filter(method -> !interception.isIdleFunction(closure.code(), method))
+        .filter(method -> !idleCode.isIdleFunction(closure.code(), method))
         .isPresent();
   }
 
@@ -123,6 +123,6 @@ final class HandedCode {
                         && !method.isConstructor()
                         && !method.isStatic()
                         && !method.isGenerated())
-            .anyMatch(method -> !interception.onlyObserves(method, /* around= */ false));
+            .anyMatch(method -> !idleCode.isIdle(method));
   }
 }

@@ -1,6 +1,6 @@
 package dev.eoslint.analyzer.dialect.effect.persistence;
 
-import dev.eoslint.analyzer.dialect.effect.call.Interception;
+import dev.eoslint.analyzer.dialect.effect.call.IdleCode;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.facts.Event;
@@ -43,13 +43,13 @@ public final class EntityCallbacks {
   private record Written(TypeSymbol entity, Change change) {}
 
   private final FactCollector facts;
-  private final Interception interception;
+  private final IdleCode idleCode;
   private final Deferred<List<TypeSymbol>> observers;
   private final Map<Written, List<Event.Attached>> known = new HashMap<>();
 
-  public EntityCallbacks(JavaProject project, FactCollector facts, Interception interception) {
+  public EntityCallbacks(JavaProject project, FactCollector facts, IdleCode idleCode) {
     this.facts = facts;
-    this.interception = interception;
+    this.idleCode = idleCode;
     this.observers =
         new Deferred<>(
             () ->
@@ -91,8 +91,7 @@ public final class EntityCallbacks {
         .distinct()
         .filter(
             method ->
-                method.declaration().hasAnnotation("DomainEvents")
-                    || !interception.onlyObserves(method, /* around= */ false))
+                method.declaration().hasAnnotation("DomainEvents") || !idleCode.isIdle(method))
         .map(EntityCallbacks::of)
         .toList();
   }

@@ -4,11 +4,9 @@ import dev.eoslint.analyzer.dialect.effect.catalogue.HarmlessLibraries;
 import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
-import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -19,11 +17,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Shows from its syntax that code only observes, as advice for logs and metrics does. */
-public record Interception(HarmlessLibraries libraries) {
+public record IdleCode(HarmlessLibraries libraries) {
 
-  /** Returns whether {@code advice} does no work and, if it is around a call, makes it once. */
-  public boolean onlyObserves(MethodSymbol advice, boolean around) {
-    return (!around || proceedsOnce(advice)) && isIdle(advice, new HashSet<>());
+  /** Returns whether {@code method} and what it calls do no work outside the process. */
+  public boolean isIdle(MethodSymbol method) {
+    return isIdle(method, new HashSet<>());
   }
 
   /** Returns whether a lambda or method reference that is written in {@code in} does no work. */
@@ -39,63 +37,6 @@ public record Interception(HarmlessLibraries libraries) {
     }
     return Syntax.partsOf(function).stream()
         .allMatch(part -> !(part instanceof Expression.Call call) || isIdle(call, in, seen));
-  }
-
-  private static boolean proceedsOnce(MethodSymbol advice) {
-    return advice.declaration().body().filter(body -> proceeds(body.statements())).isPresent();
-  }
-
-  /** Every path through {@code code} proceeds once, and lets a failure out. */
-  private static boolean proceeds(List<Statement> code) {
-    for (int index = 0; index < code.size(); index++) {
-      Statement each = code.get(index);
-      List<Statement> rest = code.subList(index + 1, code.size());
-      if (each instanceof Statement.If early
-          && early.whenFalse().isEmpty()
-          && endsInReturn(early.whenTrue())
-          && proceeds(List.of(early.whenTrue()))) {
-        return proceeds(rest);
-      } else if (!callsIn(each).isEmpty()) {
-        return proceedsIn(each) && rest.stream().allMatch(later -> callsIn(later).isEmpty());
-      } else if (returns(each)) {
-        return false;
-      }
-    }
-    return false;
-  }
-
-  private static boolean proceedsIn(Statement code) {
-    if (code instanceof Statement.Block block) {
-      return proceeds(block.statements());
-    } else if (code instanceof Statement.If choice) {
-      return proceedsIn(choice.whenTrue())
-          && choice.whenFalse().filter(Interception::proceedsIn).isPresent();
-    } else if (code instanceof Statement.Try attempt) {
-      return proceedsIn(attempt.body())
-          && callsIn(attempt).equals(callsIn(attempt.body()))
-          && attempt.handlers().stream().allMatch(handler -> Syntax.alwaysThrows(handler.body()))
-          && attempt.finallyBlock().filter(Interception::returns).isEmpty();
-    }
-    return callsIn(code).size() == 1
-        && Syntax.statementsIn(code).size() == 1
-        && Syntax.expressionsIn(code).stream().noneMatch(Expression.Conditional.class::isInstance);
-  }
-
-  private static boolean endsInReturn(Statement code) {
-    return code instanceof Statement.Block block
-        ? block.statements().stream().anyMatch(Statement.Return.class::isInstance)
-        : code instanceof Statement.Return;
-  }
-
-  private static boolean returns(Statement code) {
-    return Syntax.statementsIn(code).stream().anyMatch(Statement.Return.class::isInstance);
-  }
-
-  private static List<Site> callsIn(Statement code) {
-    return Syntax.expressionsIn(code).stream()
-        .filter(each -> each instanceof Expression.Call call && call.name().equals("proceed"))
-        .map(Expression::site)
-        .toList();
   }
 
   private boolean isIdle(MethodSymbol method, Set<MethodSymbol> seen) {
