@@ -40,6 +40,7 @@ import dev.eoslint.analyzer.model.RedundantWait;
 import dev.eoslint.analyzer.model.RepeatedSend;
 import dev.eoslint.analyzer.model.ReplyContainer;
 import dev.eoslint.analyzer.model.Resend;
+import dev.eoslint.analyzer.model.SenderCall;
 import dev.eoslint.analyzer.model.SenderEffect;
 import dev.eoslint.analyzer.model.Sending;
 import dev.eoslint.analyzer.model.Setting;
@@ -134,7 +135,8 @@ public final class Linker {
             parts.merge(each -> each.evident().unreadCalls(), UnreadCall::site),
             parts.merge(each -> each.evident().constantIds(), ConstantId::site),
             parts.merge(each -> each.evident().switchedOff(), SwitchedOffCall::site),
-            parts.merge(each -> each.evident().senderEffects(), SenderEffect::transaction)));
+            parts.merge(each -> each.evident().senderEffects(), SenderEffect::transaction),
+            parts.merge(each -> each.evident().senderCalls(), SenderCall::site)));
   }
 
   private static ProtocolFaults faults(Parts<ProtocolFaults> parts) {

@@ -45,6 +45,7 @@ import dev.eoslint.analyzer.model.RedundantWait;
 import dev.eoslint.analyzer.model.RepeatedSend;
 import dev.eoslint.analyzer.model.ReplyContainer;
 import dev.eoslint.analyzer.model.Resend;
+import dev.eoslint.analyzer.model.SenderCall;
 import dev.eoslint.analyzer.model.SenderEffect;
 import dev.eoslint.analyzer.model.Sending;
 import dev.eoslint.analyzer.model.ShareConsumer;
@@ -280,7 +281,8 @@ public final class ModelAssembly {
             facts.seen(UnreadCall.class),
             facts.seen(ConstantId.class),
             facts.seen(SwitchedOffCall.class),
-            facts.seen(SenderEffect.class)));
+            facts.seen(SenderEffect.class),
+            facts.seen(SenderCall.class)));
   }
 
   private ProducerCall call(ProducerCallFact seen) {

@@ -10,9 +10,10 @@ public record EvidentFacts(
     List<UnreadCall> unreadCalls,
     List<ConstantId> constantIds,
     List<SwitchedOffCall> switchedOff,
-    List<SenderEffect> senderEffects) {
+    List<SenderEffect> senderEffects,
+    List<SenderCall> senderCalls) {
   static final EvidentFacts NONE =
-      new EvidentFacts(List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
+      new EvidentFacts(List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
 
   /** Copies the lists. */
   public EvidentFacts {
@@ -22,5 +23,6 @@ public record EvidentFacts(
     constantIds = List.copyOf(constantIds);
     switchedOff = List.copyOf(switchedOff);
     senderEffects = List.copyOf(senderEffects);
+    senderCalls = List.copyOf(senderCalls);
   }
 }

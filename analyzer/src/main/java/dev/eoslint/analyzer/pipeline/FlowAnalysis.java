@@ -22,6 +22,7 @@ import dev.eoslint.analyzer.pipeline.evidence.Effects;
 import dev.eoslint.analyzer.pipeline.evidence.LoopEvidence;
 import dev.eoslint.analyzer.pipeline.evidence.MemoryState;
 import dev.eoslint.analyzer.pipeline.evidence.Outputs;
+import dev.eoslint.analyzer.pipeline.evidence.SenderCalls;
 import dev.eoslint.analyzer.pipeline.evidence.UnsavedChanges;
 import dev.eoslint.analyzer.pipeline.program.FlowCode;
 import dev.eoslint.analyzer.pipeline.program.FlowTraits;
@@ -216,6 +217,7 @@ record FlowAnalysis(
     }
     BlindSpots.addAttached(code);
     new AttachedWork(code, facts).record();
+    new SenderCalls(code, facts).record();
     flow.note(search.grounds().ofWhole());
     search.pipeline().map(SearchGrounds::ofUncommitted).ifPresent(flow::note);
   }

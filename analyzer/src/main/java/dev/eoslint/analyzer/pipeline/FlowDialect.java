@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.pipeline;
 
 import dev.eoslint.analyzer.dialect.aop.ClientFallbacks;
 import dev.eoslint.analyzer.dialect.aop.RetryProxies;
+import dev.eoslint.analyzer.dialect.effect.call.IdleCode;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
 import dev.eoslint.analyzer.dialect.effect.catalogue.HarmlessLibraries;
 import dev.eoslint.analyzer.dialect.spi.ClassPathHint;
@@ -61,7 +62,7 @@ public final class FlowDialect implements Dialect {
     Commands commands = new Commands(defaults, facts);
     CommandEffects effects = new CommandEffects(commands);
     UnseenCalls unseen = new UnseenCalls(defaults);
-    UnreadCalls unread = new UnreadCalls(facts, unseen, commands);
+    UnreadCalls unread = new UnreadCalls(facts, unseen, commands, new IdleCode(harmless.get()));
     FlowSemantics semantics =
         new FlowSemantics(
             facts,

@@ -90,6 +90,15 @@ record Assignments(Interpreter interpreter) {
   }
 
   private AbstractValue converted(AbstractValue value, Expression target, ExecutionContext at) {
+    if (value instanceof AbstractValue.Opaque opaque
+        && opaque.type().isEmpty()
+        && target instanceof Expression.Name) {
+      return interpreter
+          .declaredType(target, at)
+          .filter(type -> type.symbol().isEmpty() && !type.isVariable())
+          .<AbstractValue>map(type -> new AbstractValue.Opaque(Optional.of(type), opaque.sources()))
+          .orElse(value);
+    }
     return ScalarType.of(value).isNumeric()
         ? interpreter
             .declaredType(target, at)

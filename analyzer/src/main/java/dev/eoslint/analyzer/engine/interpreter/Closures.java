@@ -244,6 +244,13 @@ record Closures(Interpreter interpreter) {
         && method.modifiers().contains("public");
   }
 
+  /** As in {@code TransactionCallbackWithoutResult}, whose public method calls a protected one. */
+  private static boolean isHook(Method method, TypeSymbol type) {
+    return type.isLocal()
+        && method.modifiers().contains("protected")
+        && type.declaration().methods().size() == 1;
+  }
+
   private AbstractValue enter(Closure closure, List<AbstractValue> arguments, ExecutionContext at) {
     return closure.code() instanceof Expression.Lambda lambda
         ? interpreter.methodRuns().runLambda(lambda, closure, arguments, at)
@@ -254,7 +261,7 @@ record Closures(Interpreter interpreter) {
   private static Optional<MethodSymbol> onlyMethod(TypeSymbol type, int count) {
     List<Method> methods =
         type.declaration().methods().stream()
-            .filter(method -> isOffered(method) && method.accepts(count))
+            .filter(method -> (isOffered(method) || isHook(method, type)) && method.accepts(count))
             .toList();
     List<Method> standard =
         methods.stream().filter(method -> OF_FUNCTIONS.contains(method.name())).toList();

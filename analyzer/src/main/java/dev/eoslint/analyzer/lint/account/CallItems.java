@@ -49,7 +49,11 @@ record CallItems(MainFindings findings, Objections objections) {
         passed(effect, site)
             .filter(any -> objection.isEmpty())
             .or(() -> declared(effect, site))
-            .or(() -> objection.map(each -> disputed(effect, site, each)))
+            .or(
+                () ->
+                    objection
+                        .filter(each -> !each.onlyLoss() || passed(effect, site).isPresent())
+                        .map(each -> disputed(effect, site, each)))
             .orElseGet(() -> withoutGrounds(effect, site)));
   }
 
@@ -94,6 +98,8 @@ record CallItems(MainFindings findings, Objections objections) {
             || guard.domain().filter(store -> store != effect.kind().domain()).isPresent();
     return guard.accepted()
         && !effect.failsOnRetry()
+        && !(guard.kind() == IdempotencyEvidence.Kind.REJECTING_INSERT
+            && objections.doubtRepeatOf(guard.site()))
         && (!needsSearch || objections.haveTried(effect));
   }
 

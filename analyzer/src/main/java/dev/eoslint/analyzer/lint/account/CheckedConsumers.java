@@ -106,6 +106,7 @@ record CheckedConsumers(
             .filter(each -> each.readsRecords() || each.subscribes())
             .map(Consumer::module)
             .collect(Collectors.toCollection(HashSet::new));
+    application.streams().outputs().forEach(output -> served.add(output.module()));
     for (Consumer ofHandler : byPolling.getOrDefault(false, List.of())) {
       if (served.add(ofHandler.module())) {
         unseen.add(ofHandler);

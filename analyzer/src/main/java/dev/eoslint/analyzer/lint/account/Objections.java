@@ -70,6 +70,11 @@ final class Objections {
     return Optional.ofNullable(byCall.get(effect.site()));
   }
 
+  /** Returns whether it is open what a repeat of the call does, so that it cannot guard others. */
+  boolean doubtRepeatOf(Site call) {
+    return Optional.ofNullable(byCall.get(call)).filter(each -> !each.onlyLoss()).isPresent();
+  }
+
   /** Returns whether the search has tried crashes and redeliveries around an effect. */
   boolean haveTried(Effect effect) {
     return redelivered.contains(effect.site());

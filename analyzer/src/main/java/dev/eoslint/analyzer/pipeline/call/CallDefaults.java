@@ -234,12 +234,25 @@ public final class CallDefaults {
   }
 
   /** As in {@code put} on a class of the project that extends {@code HashMap}. */
-  boolean fillsOwnCollection(OutwardCall call) {
+  private boolean fillsOwnCollection(OutwardCall call) {
     List<JavaType> parents =
         call.type().flatMap(JavaType::symbol).map(CallDefaults::libraryParentsOf).orElse(List.of());
     return call.is(Guess.CONTAINER_WRITE)
         && !parents.isEmpty()
         && parents.stream().map(JavaType::name).allMatch(this::isUnderstood);
+  }
+
+  /** Returns whether a class of the project has the method from a collection or a counter. */
+  boolean changesOwnObject(OutwardCall call) {
+    List<JavaType> parents =
+        call.type().flatMap(JavaType::symbol).map(CallDefaults::libraryParentsOf).orElse(List.of());
+    return fillsOwnCollection(call)
+        || (!parents.isEmpty()
+            && parents.stream()
+                .map(JavaType::name)
+                .allMatch(name -> name.startsWith("java.util.") && isUnderstood(name))
+            && !isAbstract(call)
+            && call.type().flatMap(JavaType::symbol).filter(TypeSymbol::isInterface).isEmpty());
   }
 
   /** Returns whether a call is named like a write of rows. Files and blobs are stored too. */

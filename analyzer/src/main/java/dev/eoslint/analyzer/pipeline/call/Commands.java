@@ -59,7 +59,8 @@ public record Commands(CallDefaults defaults, FactCollector facts) {
   private Role guess(UnfollowedCall call) {
     OutwardCall outward = UnseenCalls.outward(call, true, false);
     if (defaults.unlisted(outward).filter(row -> row != Unlisted.ACTS).isPresent()
-        || defaults.fillsOwnCollection(outward)
+        || defaults.changesOwnObject(outward)
+        || new UnseenCalls(defaults).isInheritedAndHarmless(call)
         || (defaults.isHarmless(outward) && !OperationName.of(call.method()).changes())) {
       return Role.NONE;
     }

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.pipeline.call;
 
+import dev.eoslint.analyzer.dialect.effect.call.IdleCode;
 import dev.eoslint.analyzer.dialect.effect.idempotency.KafkaTransactions;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.query.Syntax;
@@ -27,6 +28,7 @@ public final class UnreadCalls {
   private final FactCollector facts;
   private final UnseenCalls unseen;
   private final Commands commands;
+  private final IdleCode idleCode;
 
   /** The calls in database transactions, where a later send may open a Kafka transaction. */
   private final Set<InDatabase> waiting = new LinkedHashSet<>();
@@ -38,10 +40,12 @@ public final class UnreadCalls {
 
   private record InDatabase(UnreadCall call, List<TransactionBoundary> boundaries) {}
 
-  public UnreadCalls(FactCollector facts, UnseenCalls unseen, Commands commands) {
+  public UnreadCalls(
+      FactCollector facts, UnseenCalls unseen, Commands commands, IdleCode idleCode) {
     this.facts = facts;
     this.unseen = unseen;
     this.commands = commands;
+    this.idleCode = idleCode;
   }
 
   /**
@@ -126,6 +130,13 @@ public final class UnreadCalls {
   private boolean staysInProcess(UnfollowedCall call) {
     // What a stream or a client has written has a row of its own.
     if (call.arguments().isEmpty() && Guess.RELEASING_METHOD.matches(call.method())) {
+      return true;
+    } else if (call.reason() == UnfollowedCall.Reason.PAST_A_LIMIT) {
+      return call.type()
+          .flatMap(JavaType::symbol)
+          .filter(type -> idleCode.isIdle(type, call.method()))
+          .isPresent();
+    } else if (commands.defaults().changesOwnObject(UnseenCalls.outward(call, true, false))) {
       return true;
     }
     return commands.roleInTransaction(call) == Commands.Role.HARMLESS

@@ -137,7 +137,7 @@ public record UnseenCalls(CallDefaults defaults) {
   }
 
   /** A call without a receiver could also mean a method of an outer class, or a static import. */
-  private boolean isInheritedAndHarmless(UnfollowedCall call) {
+  boolean isInheritedAndHarmless(UnfollowedCall call) {
     TypeSymbol caller = call.frame().type();
     return call.type().isEmpty()
         && call.receiver().isEmpty()

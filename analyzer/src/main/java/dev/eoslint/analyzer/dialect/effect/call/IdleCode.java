@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.dialect.effect.catalogue.HarmlessLibraries;
 import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
@@ -22,6 +23,13 @@ public record IdleCode(HarmlessLibraries libraries) {
   /** Returns whether {@code method} and what it calls do no work outside the process. */
   public boolean isIdle(MethodSymbol method) {
     return isIdle(method, new HashSet<>());
+  }
+
+  /** Returns whether {@code type} has methods of this name, and all of them are idle. */
+  public boolean isIdle(TypeSymbol type, String name) {
+    List<MethodSymbol> methods = methodsNamed(name, type);
+    Set<MethodSymbol> seen = new HashSet<>();
+    return !methods.isEmpty() && methods.stream().allMatch(method -> isIdle(method, seen));
   }
 
   /** Returns whether a lambda or method reference that is written in {@code in} does no work. */
@@ -68,17 +76,24 @@ public record IdleCode(HarmlessLibraries libraries) {
     if (type.symbol().isEmpty()) {
       return LibraryName.ADVICE_CONTEXT_TYPE.matches(type.name())
           || type.simpleName().endsWith("JoinPoint")
+          || (type.is("java.lang.reflect.Method") && !name.equals("invoke"))
           || (libraries.contains(type.name()) && !Guess.FOLLOWED_CLIENT_TYPE.matches(type.name()));
     }
     TypeSymbol symbol = type.symbol().get();
-    List<MethodSymbol> methods =
-        symbol.lineage().stream()
-            .flatMap(TypeSymbol::declaredMethods)
-            .filter(method -> method.declaration().name().equals(name))
-            .toList();
+    if (symbol.declaration().kind() == TypeDeclaration.Kind.ANNOTATION) {
+      return true;
+    }
+    List<MethodSymbol> methods = methodsNamed(name, symbol);
     return methods.isEmpty()
         ? name.startsWith("get") || symbol.superTypeNames().stream().allMatch(libraries::contains)
         : methods.stream().allMatch(method -> isIdle(method, seen));
+  }
+
+  private static List<MethodSymbol> methodsNamed(String name, TypeSymbol type) {
+    return type.lineage().stream()
+        .flatMap(TypeSymbol::declaredMethods)
+        .filter(method -> method.declaration().name().equals(name))
+        .toList();
   }
 
   /** Returns the declared types of the variables of this name, or else the type of this name. */

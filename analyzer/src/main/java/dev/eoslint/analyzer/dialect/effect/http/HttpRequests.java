@@ -62,6 +62,9 @@ public final class HttpRequests {
           : draft.url().filter(HttpRequests::searches).isPresent()
               ? WriteDescription.apparentRead()
               : WriteDescription.read().basedOn(Basis.UNKNOWN_EFFECT);
+    } else if (Queries.fetchesCredential(request)
+        || (Queries.isMadeByQuery(request) && pathAsks(draft))) {
+      return WriteDescription.apparentRead();
     } else if ((Queries.isMadeByQuery(request) && !isCommandInTransaction(draft, request))
         || draft.body().filter(body -> Queries.carriesNothing(body, request)).isPresent()) {
       // A method's name or shape is too little for a verdict.
@@ -172,6 +175,16 @@ public final class HttpRequests {
         && !(name.changes() && !words.contains("search"))
         && (Guess.QUERY_PATH_WORD.matches(words.get(0))
             || Guess.QUERY_PATH_WORD.matches(words.get(words.size() - 1)));
+  }
+
+  /** Returns whether the path ends in a verb that asks, as "/shippers/list" does. */
+  private static boolean pathAsks(Draft draft) {
+    return draft
+        .url()
+        .flatMap(url -> lastSegment(url.asValue()))
+        .map(OperationName::of)
+        .filter(name -> name.words().size() == 1 && name.asks())
+        .isPresent();
   }
 
   /** Returns whether the path names a search. A validation or a login may also change something. */

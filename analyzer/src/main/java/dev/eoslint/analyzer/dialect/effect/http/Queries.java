@@ -34,6 +34,21 @@ final class Queries {
   }
 
   /**
+   * Returns whether the method that sends a request is named for getting a credential, and returns
+   * it.
+   */
+  static boolean fetchesCredential(Invocation request) {
+    return request
+        .frame()
+        .method()
+        .map(MethodSymbol::declaration)
+        .filter(
+            method ->
+                Guess.LOGIN_METHOD.matches(method.name()) && keepsResponse(method, request.site()))
+        .isPresent();
+  }
+
+  /**
    * Returns whether the code keeps the response, and the nearest method whose name tells a purpose
    * is a query that returns a value, such as {@code findPrice}; or whether that method fetches a
    * credential.

@@ -207,13 +207,17 @@ public final class WriteJudge {
               conflict.site(), "another column of the entity is unique", true, Kind.UNIQUE_COLUMN));
     }
     if (conflict.expected()) {
-      guards.add(
+      IdempotencyEvidence caught =
           new IdempotencyEvidence(
-                  conflict.site(),
-                  "the unique constraint violation is caught",
-                  true,
-                  Kind.CAUGHT_VIOLATION)
-              .giving(PassGrounds.OfCall.UNIQUE_KEY));
+              conflict.site(),
+              "the unique constraint violation is caught",
+              true,
+              Kind.CAUGHT_VIOLATION);
+      // Where each attempt has a new id, a handler alone does not show that another key exists.
+      guards.add(
+          repetition == Repetition.ADDS_OR_FAILS || conflict.otherKey() == SecondRun.OtherKey.STABLE
+              ? caught.giving(PassGrounds.OfCall.UNIQUE_KEY)
+              : caught);
     }
     return guards;
   }

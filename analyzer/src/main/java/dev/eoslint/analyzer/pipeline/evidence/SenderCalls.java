@@ -1,0 +1,38 @@
+package dev.eoslint.analyzer.pipeline.evidence;
+
+import dev.eoslint.analyzer.facts.Event;
+import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.SenderCall;
+import dev.eoslint.analyzer.pipeline.program.Accesses;
+import dev.eoslint.analyzer.pipeline.program.FlowCode;
+
+/**
+ * Records what a transactional sender does besides sending. Its flow lists no effects outside the
+ * transactions that were found, although a caller may begin another.
+ */
+public record SenderCalls(FlowCode code, FactCollector facts) {
+
+  public void record() {
+    if (code.onlyProduces() && hasTransactionalProducer()) {
+      code.events(this::mayChangeAnotherSystem)
+          .forEach(event -> facts.see(new SenderCall(code.flow().entry(), event.site())));
+    }
+  }
+
+  private boolean hasTransactionalProducer() {
+    return code.events(Event::isSend)
+        .flatMap(send -> code.producersAt(send.site()))
+        .anyMatch(producer -> !producer.identities().isEmpty());
+  }
+
+  private boolean mayChangeAnotherSystem(Event event) {
+    if (event.what() instanceof Event.Unseen call) {
+      return call.risk() == Event.Risk.PAST_A_LIMIT
+          || call.risk().mayHaveEffect(code.trace().meanings().isDropped(event.site()));
+    }
+    return Accesses.effectOf(event)
+        .filter(effect -> effect.repetition() != Effect.Repetition.READS_ONLY)
+        .isPresent();
+  }
+}
