@@ -126,7 +126,7 @@ record UnseenServers(
     boolean turnedOff =
         packaged.texts(module, "spring.cloud.config.enabled").anyMatch("false"::equals);
     return documents.stream()
-        .flatMap(RemoteSources::in)
+        .flatMap(RemoteSources::usedByDefault)
         .filter(
             entry ->
                 !(turnedOff

@@ -21,6 +21,7 @@ import dev.eoslint.analyzer.model.DeliveryDependency;
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.Deployment;
 import dev.eoslint.analyzer.model.DroppingHandler;
+import dev.eoslint.analyzer.model.EntityChange;
 import dev.eoslint.analyzer.model.EvidentFacts;
 import dev.eoslint.analyzer.model.EvidentTransaction;
 import dev.eoslint.analyzer.model.ExternalTopic;
@@ -136,7 +137,8 @@ public final class Linker {
             parts.merge(each -> each.evident().constantIds(), ConstantId::site),
             parts.merge(each -> each.evident().switchedOff(), SwitchedOffCall::site),
             parts.merge(each -> each.evident().senderEffects(), SenderEffect::transaction),
-            parts.merge(each -> each.evident().senderCalls(), SenderCall::site)));
+            parts.merge(each -> each.evident().senderCalls(), SenderCall::site),
+            parts.merge(each -> each.evident().entityChanges(), EntityChange::site)));
   }
 
   private static ProtocolFaults faults(Parts<ProtocolFaults> parts) {

@@ -30,6 +30,7 @@ import dev.eoslint.analyzer.model.ConsumerProtocol;
 import dev.eoslint.analyzer.model.CreatedTopic;
 import dev.eoslint.analyzer.model.DeliveryDependency;
 import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.EntityChange;
 import dev.eoslint.analyzer.model.EvidentFacts;
 import dev.eoslint.analyzer.model.EvidentTransaction;
 import dev.eoslint.analyzer.model.Flow;
@@ -282,7 +283,8 @@ public final class ModelAssembly {
             facts.seen(ConstantId.class),
             facts.seen(SwitchedOffCall.class),
             facts.seen(SenderEffect.class),
-            facts.seen(SenderCall.class)));
+            facts.seen(SenderCall.class),
+            facts.seen(EntityChange.class)));
   }
 
   private ProducerCall call(ProducerCallFact seen) {

@@ -11,9 +11,11 @@ public record EvidentFacts(
     List<ConstantId> constantIds,
     List<SwitchedOffCall> switchedOff,
     List<SenderEffect> senderEffects,
-    List<SenderCall> senderCalls) {
+    List<SenderCall> senderCalls,
+    List<EntityChange> entityChanges) {
   static final EvidentFacts NONE =
-      new EvidentFacts(List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
+      new EvidentFacts(
+          List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
 
   /** Copies the lists. */
   public EvidentFacts {
@@ -24,5 +26,6 @@ public record EvidentFacts(
     switchedOff = List.copyOf(switchedOff);
     senderEffects = List.copyOf(senderEffects);
     senderCalls = List.copyOf(senderCalls);
+    entityChanges = List.copyOf(entityChanges);
   }
 }

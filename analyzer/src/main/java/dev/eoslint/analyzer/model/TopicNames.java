@@ -28,8 +28,16 @@ public final class TopicNames {
         : names.stream().anyMatch(name -> fits(one, name) && fits(other, name));
   }
 
-  /** Returns whether a name has the parts of a topic that are known. */
+  /** Returns whether a name has the parts of a topic that are known, or is its default. */
   private static boolean fits(Value topic, String name) {
+    if (topic instanceof Value.External variable
+        && variable
+            .defaultValue()
+            .flatMap(Value::text)
+            .filter(usual -> !usual.isEmpty())
+            .isPresent()) {
+      return fits(variable.defaultValue().get(), name);
+    }
     List<Value> parts =
         topic instanceof Value.Composite composite ? composite.parts() : List.of(topic);
     return of(topic).isEmpty()

@@ -30,6 +30,22 @@ public final class RemoteSources {
         configuredIn(document));
   }
 
+  /** Returns the same, without the clients that only a variable can turn on. */
+  public static Stream<ConfigEntry> usedByDefault(ConfigDocument document) {
+    List<String> off =
+        PREFIXES.stream()
+            .filter(
+                source ->
+                    Layer.texts(document, source + ".enabled").stream()
+                        .anyMatch(text -> text.startsWith("${") && text.endsWith(":false}")))
+            .toList();
+    return in(document)
+        .filter(
+            entry ->
+                off.stream()
+                    .noneMatch(source -> SpringNames.remainder(source, entry.key()).isPresent()));
+  }
+
   /** Returns whether a location of an import, or its default, is neither a file nor a folder. */
   public static boolean namesServer(String locations) {
     return SERVER.matcher(locations).find();

@@ -3,7 +3,9 @@ package dev.eoslint.analyzer.lint.account;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.Effect.Repetition;
+import dev.eoslint.analyzer.model.EntityChange;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
+import dev.eoslint.analyzer.model.PassGrounds;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.SettingsEntry;
@@ -69,6 +71,19 @@ record CallItems(MainFindings findings, Objections objections) {
             SettingsEntry.of(effect))
         : Items.EFFECTS.notApplicable(
             site, "By its name and its use, '%s' is a query.".formatted(effect.call()));
+  }
+
+  /** Returns the item of a write that only dirty checking makes. */
+  static CheckedItem ofChange(EntityChange change) {
+    return change.repeatable()
+        ? Items.EFFECTS.passed(
+            change.site(),
+            PassGrounds.OfCall.SAME_STATE,
+            "A retry gives '%s' the same value.".formatted(change.field()))
+        : Items.EFFECTS.notChecked(
+            change.site(),
+            "A retry may give '%s' another value, or change another row.".formatted(change.field()),
+            Items.SUPPRESS);
   }
 
   private Optional<CheckedItem> passed(Effect effect, Site site) {

@@ -100,18 +100,20 @@ record ConsumerItems(KafkaApplication application, ReadApplication read, MainFin
         LostSetting.in(candidate.config(), setting.key(), consumer.creation())
             .map(lost -> ": " + lost.explanation(read.withLibraries()))
             .orElse("");
+    Site site = inOwnCode(candidate.site(), consumer);
+    String reason =
+        "This consumer may %s, and its %s was not checked%s."
+            .formatted(
+                part == Part.READER
+                    ? "read a topic that is written in transactions"
+                    : "feed a transaction",
+                setting.key(),
+                cause);
     return Stream.of(
-        new Items(MainCheck.of(setting))
-            .notChecked(
-                inOwnCode(candidate.site(), consumer),
-                "This consumer may %s, and its %s was not checked%s."
-                    .formatted(
-                        part == Part.READER
-                            ? "read a topic that is written in transactions"
-                            : "feed a transaction",
-                        setting.key(),
-                        cause),
-                stepFor(consumer, setting)));
+        part == Part.READER
+            ? ReaderItems.of(site, reason, stepFor(consumer, setting))
+            : new Items(MainCheck.of(setting))
+                .notChecked(site, reason, stepFor(consumer, setting)));
   }
 
   /** Returns whether a gap names the expression at which the value of a pipeline is lost. */
@@ -227,16 +229,8 @@ record ConsumerItems(KafkaApplication application, ReadApplication read, MainFin
           info.site(), info.message() + " That profile is taken for development.");
     }
     return part == Part.READER
-        ? ofReader(info)
+        ? ReaderItems.of(info)
         : items.setAside(info.site(), MainFindings.explanationOf(info));
-  }
-
-  private static CheckedItem ofReader(Finding info) {
-    return new Items(MainCheck.ISOLATION_LEVEL)
-        .notChecked(
-            info.site(),
-            MainFindings.explanationOf(info),
-            "Give the consumer isolation.level=read_committed, which changes nothing on topics without transactions.");
   }
 
   /**
@@ -259,7 +253,7 @@ record ConsumerItems(KafkaApplication application, ReadApplication read, MainFin
     return findings
         .at(items.check())
         .filter(info -> !settled.contains(info.site()))
-        .flatMap(info -> MainFindings.itemOf(info, items, ConsumerItems::ofReader));
+        .flatMap(info -> MainFindings.itemOf(info, items, ReaderItems::of));
   }
 
   /** Returns the place, or for one in a jar, which no report shows, where the records are used. */

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.lint.account;
 
 import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.EntityChange;
 import dev.eoslint.analyzer.model.EvidentFacts;
 import dev.eoslint.analyzer.model.EvidentTransaction;
 import dev.eoslint.analyzer.model.Flow;
@@ -10,6 +11,7 @@ import dev.eoslint.analyzer.model.SenderEffect;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.SwitchedOffCall;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -45,7 +47,7 @@ final class EffectItems {
             .collect(Collectors.toSet());
     List<CheckedItem> notRun =
         evident.transactions().stream()
-            .filter(each -> !run.contains(each.site()))
+            .filter(each -> !run.contains(each.site()) && !each.forwards())
             .map(EffectItems::ofUnreached)
             .toList();
     notRun.forEach(item -> byBegin.remove(item.site(), List.of()));
@@ -117,6 +119,16 @@ final class EffectItems {
    * followed, and otherwise the code that was not has items of its own.
    */
   Stream<CheckedItem> of(Site begin, List<Effect> effects) {
+    List<EntityChange> changes =
+        application.protocol().evident().entityChanges().stream()
+            .filter(change -> change.transactions().contains(begin))
+            .toList();
+    if (effects.isEmpty() && !changes.isEmpty()) {
+      return changes.stream()
+          .min(Comparator.comparing(EntityChange::repeatable))
+          .map(CallItems::ofChange)
+          .stream();
+    }
     return effects.isEmpty()
             && !unread.areIn(begin)
             && StreamsItems.topologiesUnder(begin, application).noneMatch(unread::areIn)

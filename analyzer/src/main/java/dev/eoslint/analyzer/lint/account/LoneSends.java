@@ -97,7 +97,7 @@ record LoneSends(KafkaApplication application, MainFindings findings) {
     if (besideCalls.isEmpty()) {
       return Items.EFFECTS.notApplicable(
           first,
-          "No transaction was found for this send, and no call beside it changes another system.");
+          "No call that changes another system is seen to share a transaction with this send.");
     }
     return Items.EFFECTS.notChecked(
         besideCalls.get(0),

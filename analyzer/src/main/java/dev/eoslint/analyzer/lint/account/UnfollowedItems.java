@@ -124,12 +124,11 @@ final class UnfollowedItems {
 
   /** Says why the gap matters, which is not plain in a module without transactions. */
   private CheckedItem ofReader(CoverageGap gap) {
-    return new Items(MainCheck.ISOLATION_LEVEL)
-        .notChecked(
+    return transactional.contains(moduleOf(gap.site()))
+        ? new Items(MainCheck.ISOLATION_LEVEL).notChecked(gap)
+        : ReaderItems.of(
             gap.site(),
-            transactional.contains(moduleOf(gap.site()))
-                ? gap.reason()
-                : gap.reason() + " It may read a topic that another module writes in transactions.",
+            gap.reason() + " It may read a topic that another module writes in transactions.",
             gap.remedy());
   }
 

@@ -91,6 +91,10 @@ public final class CommandEffects implements CallObserver, FlowTracker {
       Invocation call, Collaborator target, Commands.Role role, EffectReporter reporter) {
     String name = target.describe(call.method());
     Optional<WriteDescription> statement = SqlWrite.ofArguments(call);
+    if (statement.isPresent() && SqlWrite.runsQuery(call)) {
+      reporter.happens(EffectKind.SQL, name, statement.get(), call);
+      return;
+    }
     Basis basis =
         role != Commands.Role.COMMAND
             ? Basis.SEEMS_REPEATABLE

@@ -51,7 +51,11 @@ public record FlowSemantics(
 
     if (trace.mayConsume(call.frame())) {
       UnseenCalls.functionGivenTo(call)
-          .ifPresent(what -> trace.add(what, call.site(), call.frame()));
+          .ifPresent(
+              what -> {
+                trace.add(what, call.site(), call.frame());
+                unread.addFunction(what, call);
+              });
       plain(call).ifPresent(what -> trace.add(what, call.site(), call.frame()));
     }
   }

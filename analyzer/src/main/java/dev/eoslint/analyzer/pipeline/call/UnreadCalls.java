@@ -1,9 +1,11 @@
 package dev.eoslint.analyzer.pipeline.call;
 
 import dev.eoslint.analyzer.dialect.effect.call.IdleCode;
+import dev.eoslint.analyzer.dialect.effect.call.OperationName;
 import dev.eoslint.analyzer.dialect.effect.idempotency.KafkaTransactions;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.query.Syntax;
+import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.UnfollowedCall;
 import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.facts.FactCollector;
@@ -76,6 +78,20 @@ public final class UnreadCalls {
     }
   }
 
+  /** Records a function of unknown code that a library runs in a transaction, or as its task. */
+  void addFunction(Event.Unseen function, Invocation call) {
+    if (call.site().library().isEmpty() && KafkaTransactions.surround(call)) {
+      facts.see(
+          new UnreadCall(
+              call.site(),
+              "The function given to '%s' %s."
+                  .formatted(call.method(), function.obstacle().predicate()),
+              function.obstacle().remedy(),
+              /* inProcess= */ false,
+              KafkaTransactions.beginsAround(call.state(), call.frame())));
+    }
+  }
+
   /** Records the calls whose transaction is only known once all pipelines have been analyzed. */
   public void finish() {
     facts.flows().all().stream()
@@ -129,7 +145,8 @@ public final class UnreadCalls {
 
   private boolean staysInProcess(UnfollowedCall call) {
     // What a stream or a client has written has a row of its own.
-    if (call.arguments().isEmpty() && Guess.RELEASING_METHOD.matches(call.method())) {
+    if ((call.arguments().isEmpty() && Guess.RELEASING_METHOD.matches(call.method()))
+        || call.type().filter(type -> type.is("java.util.function.Predicate")).isPresent()) {
       return true;
     } else if (call.reason() == UnfollowedCall.Reason.PAST_A_LIMIT) {
       return call.type()
@@ -140,7 +157,20 @@ public final class UnreadCalls {
       return true;
     }
     return commands.roleInTransaction(call) == Commands.Role.HARMLESS
-        && !commands.targetOf(call).isExternal()
-        && call.type().flatMap(JavaType::symbol).filter(TypeSymbol::isInterface).isEmpty();
+        && (onlyAsks(call)
+            || (!commands.targetOf(call).isExternal()
+                && call.type()
+                    .flatMap(JavaType::symbol)
+                    .filter(TypeSymbol::isInterface)
+                    .isEmpty()));
+  }
+
+  /** Returns whether the verb of a call asks, and the code uses the answer. */
+  private static boolean onlyAsks(UnfollowedCall call) {
+    OperationName name = OperationName.of(call.method());
+    return name.asks()
+        && !name.changes()
+        && !name.hasSecondVerb()
+        && !Syntax.isDropped(call.site(), call.frame());
   }
 }

@@ -13,6 +13,7 @@ import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.facts.Event.Risk;
 import dev.eoslint.analyzer.facts.Transactions;
 import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.knowledge.library.LibraryTypes;
 import dev.eoslint.analyzer.knowledge.library.ThreadApi;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.Guesser;
@@ -83,6 +84,7 @@ public record UnseenCalls(CallDefaults defaults) {
     }
     boolean runs =
         (ofJdk && Syntax.runsForEffect(call.method()))
+            || (call.method().equals("execute") && LibraryTypes.isExecutor(call.typeName()))
             || ThreadApi.makesThread(call.typeName(), call.method())
             || (call.arguments().size() == 1
                 && ThreadApi.runsInScope(call.typeName(), call.method()));

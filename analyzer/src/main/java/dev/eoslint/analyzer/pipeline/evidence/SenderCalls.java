@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.pipeline.evidence;
 
 import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.SenderCall;
 import dev.eoslint.analyzer.pipeline.program.Accesses;
@@ -15,9 +16,19 @@ public record SenderCalls(FlowCode code, FactCollector facts) {
 
   public void record() {
     if (code.onlyProduces() && hasTransactionalProducer()) {
-      code.events(this::mayChangeAnotherSystem)
+      code.events(event -> mayHaveUnseenCaller(event) && mayChangeAnotherSystem(event))
           .forEach(event -> facts.see(new SenderCall(code.flow().entry(), event.site())));
     }
+  }
+
+  /**
+   * A framework calls an endpoint, a job or a listener for events itself, and in no transaction.
+   */
+  private static boolean mayHaveUnseenCaller(Event event) {
+    return event.frame().entered().stream()
+        .limit(1)
+        .flatMap(root -> root.declaration().annotations().stream())
+        .noneMatch(each -> LibraryName.ENTRY_POINT_ANNOTATION.matches(each.simpleName()));
   }
 
   private boolean hasTransactionalProducer() {

@@ -38,6 +38,22 @@ public final class GuardLedger {
   /** An insert on this path that fails for a retry, and so stops all that follows. */
   private record Barrier(IdempotencyEvidence evidence) implements PathFact {}
 
+  /**
+   * An insert that fails for a retry and rolls its unit of work back, with the branches around it.
+   */
+  private record Rollback(IdempotencyEvidence evidence, List<Site> branches) {
+
+    /**
+     * Returns the evidence for a write of that unit. It is no grounds where the insert may not run.
+     */
+    IdempotencyEvidence of(Site write, Frame frame) {
+      return OptionalBranches.around(write, frame).containsAll(branches)
+          ? evidence
+          : new IdempotencyEvidence(
+              evidence.site(), evidence.description(), true, evidence.domain(), evidence.kind());
+    }
+  }
+
   private final Map<Check, Set<Entry>> writesAfter = new HashMap<>();
 
   /** The lookups whose store is written after them, whether or not that changes their answer. */
@@ -50,7 +66,7 @@ public final class GuardLedger {
   private final Releases releases = new Releases();
   private final SkippedMarks skippedMarks = new SkippedMarks();
   private final Set<Guard> taken = new HashSet<>();
-  private final Map<UnitOfWork, IdempotencyEvidence> rolledBackBy = new HashMap<>();
+  private final Map<UnitOfWork, Rollback> rolledBackBy = new HashMap<>();
 
   /** Records a write, which {@code call} names for messages. */
   public void add(Write write, String call, Invocation invocation) {
@@ -118,7 +134,13 @@ public final class GuardLedger {
             .giving(PassGrounds.OfCall.UNIQUE_KEY);
     insert.state().addFact(new Barrier(evidence));
     if (store.isRelational()) {
-      UnitOfWork.around(insert.frame()).ifPresent(unit -> rolledBackBy.putIfAbsent(unit, evidence));
+      UnitOfWork.around(insert.frame())
+          .ifPresent(
+              unit ->
+                  rolledBackBy.putIfAbsent(
+                      unit,
+                      new Rollback(
+                          evidence, OptionalBranches.around(insert.site(), insert.frame()))));
     }
   }
 
@@ -147,7 +169,9 @@ public final class GuardLedger {
     Predicate<Check> unmarked = skippedMarks.at(effect);
     return () -> {
       Set<IdempotencyEvidence> evidence = new LinkedHashSet<>(barriers);
-      unit.map(rolledBackBy::get).ifPresent(evidence::add);
+      unit.map(rolledBackBy::get)
+          .map(rollback -> rollback.of(site, frame))
+          .ifPresent(evidence::add);
       guards.forEach(
           guard ->
               evidence(guard, frame)

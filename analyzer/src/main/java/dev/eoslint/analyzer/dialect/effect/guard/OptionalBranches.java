@@ -21,6 +21,21 @@ import java.util.stream.Stream;
 public final class OptionalBranches {
   private OptionalBranches() {}
 
+  /**
+   * Returns the arms of the {@code if} statements in which a call runs, those of its callers too.
+   */
+  static List<Site> around(Site call, Frame frame) {
+    return CallStack.around(call, frame).stream()
+        .flatMap(
+            level ->
+                level.statement() instanceof Statement.If branch
+                    ? Stream.concat(Stream.of(branch.whenTrue()), branch.whenFalse().stream())
+                        .map(Statement::site)
+                        .filter(arm -> arm.contains(level.call()))
+                    : Stream.empty())
+        .toList();
+  }
+
   static boolean canSkip(
       Site check, boolean requiresRow, Frame atCheck, Site effect, Frame atEffect) {
     if (atEffect.conditions().containsAll(atCheck.conditions())) {

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.effect.guard;
 
 import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.dialect.effect.idempotency.KafkaTransactions;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.CallObserver;
 import dev.eoslint.analyzer.engine.spi.Invocation;
@@ -9,6 +10,7 @@ import dev.eoslint.analyzer.facts.CallMeanings.Place;
 import dev.eoslint.analyzer.facts.CallMeanings.UnsavedChange;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.knowledge.names.Guess;
+import dev.eoslint.analyzer.model.EntityChange;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -39,6 +41,17 @@ public final class StoreLog implements CallObserver {
   /** Says that {@code call} changes a store. */
   public static void writes(Write write, Invocation call) {
     call.engine().semantics(StoreLog.class).forEach(log -> log.add(write, call));
+  }
+
+  /** Says that dirty checking writes what {@code assignment} sets, in a Kafka transaction. */
+  public static void changesEntity(boolean repeatable, Invocation assignment) {
+    EntityChange change =
+        new EntityChange(
+            assignment.site(),
+            assignment.type().map(type -> type.simpleName() + ".").orElse("") + assignment.method(),
+            repeatable,
+            KafkaTransactions.beginsAround(assignment.state(), assignment.frame()));
+    assignment.engine().semantics(StoreLog.class).forEach(log -> log.facts.see(change));
   }
 
   /** Says that the sources do not show whether a unique key stops a copy of {@code insert}. */

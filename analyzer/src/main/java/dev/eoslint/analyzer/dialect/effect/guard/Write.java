@@ -32,7 +32,8 @@ public record Write(
     return new Write(store, kind, Optional.empty(), Optional.empty(), Set.of());
   }
 
-  boolean affects(Check check) {
+  /** Returns whether this write can change what {@code check} finds. */
+  public boolean affects(Check check) {
     if (!store.mayBe(check.store())) {
       return false;
     }

@@ -51,6 +51,8 @@ public final class HttpRequests {
           : new PutRequests(draft, request, ownNames(draft, request).toList()).describe();
     } else if (draft.asksForToken()) {
       return WriteDescription.read();
+    } else if (Queries.fetchesCredential(request)) {
+      return WriteDescription.apparentRead();
     } else if (draft.mayHideKey(request)) {
       return unseen(draft, request);
     } else if (draft.body().filter(body -> Queries.isGraphQl(body, request.state())).isPresent()) {
@@ -62,8 +64,7 @@ public final class HttpRequests {
           : draft.url().filter(HttpRequests::searches).isPresent()
               ? WriteDescription.apparentRead()
               : WriteDescription.read().basedOn(Basis.UNKNOWN_EFFECT);
-    } else if (Queries.fetchesCredential(request)
-        || (Queries.isMadeByQuery(request) && pathAsks(draft))) {
+    } else if (Queries.isMadeByQuery(request) && pathAsks(draft)) {
       return WriteDescription.apparentRead();
     } else if ((Queries.isMadeByQuery(request) && !isCommandInTransaction(draft, request))
         || draft.body().filter(body -> Queries.carriesNothing(body, request)).isPresent()) {

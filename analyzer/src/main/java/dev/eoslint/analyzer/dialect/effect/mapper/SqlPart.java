@@ -62,7 +62,14 @@ sealed interface SqlPart {
       return switch (name) {
         case "if" -> optional ? inner(true, fragments, depth) : "";
         case "where" -> trimmed("WHERE", "", "AND |OR ", "", inner(optional, fragments, depth));
-        case "set" -> trimmed("SET", "", "", ",", inner(optional, fragments, depth));
+        // An update without any assignment is no statement, so one of the conditions holds.
+        case "set" ->
+            trimmed(
+                "SET",
+                "",
+                "",
+                ",",
+                inner(optional || inner(false, fragments, depth).isBlank(), fragments, depth));
         case "trim" ->
             trimmed(
                 attribute("prefix").orElse(""),

@@ -293,7 +293,12 @@ public final class EntityWrites implements ThirdPartySemantics {
                       ? happens(target, WriteDescription.set(), AbstractValue.opaque(), invocation)
                       : delete(target, entity.typeIfOpaque(), invocation));
       case "find", "get" -> {
-        Optional<JavaType> type = entity.text().map(invocation.frame().type()::named);
+        // Elasticsearch takes the id before the class.
+        AbstractValue named =
+            target.kind() == EffectKind.DOCUMENT && invocation.method().equals("get")
+                ? invocation.argumentOrOpaque(1)
+                : entity;
+        Optional<JavaType> type = named.text().map(invocation.frame().type()::named);
         yield Optional.of(find(target, type, type, invocation));
       }
       default -> Optional.empty();

@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.dialect.effect.guard.StoreLog;
 import dev.eoslint.analyzer.dialect.effect.guard.UnitOfWork;
 import dev.eoslint.analyzer.dialect.effect.guard.Write;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
+import dev.eoslint.analyzer.dialect.effect.idempotency.KafkaTransactions;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.AbstractValue.Opaque;
@@ -51,8 +52,8 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
   private final Set<Check> savedExplicitly = new HashSet<>();
 
   /**
-   * The queries of whose rows some path computes a field from its old value. A fact of the path
-   * would not do, since a replayed call summary lacks it.
+   * The queries of whose rows some path computes a field from its old value, or changes what they
+   * select by. A fact of the path would not do, since a replayed call summary lacks it.
    */
   private final Set<Site> recomputed = new HashSet<>();
 
@@ -174,8 +175,13 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
       StoreLog.writes(Write.of(column.store(), Write.Kind.COLUMN), atCaller(assignment));
       callbacks.attach(assignment.type(), EntityCallbacks.Change.SAVE, assignment);
     }
-    if (accumulates || dependsOnItself(column, assignment)) {
+    boolean repeatable =
+        !accumulates && !dependsOnItself(column, assignment) && !leavesItsQuery(column, assignment);
+    if (!repeatable) {
       recomputed.add(column.site());
+    }
+    if (!accumulates && isDirtyChecked(assignment) && KafkaTransactions.surround(assignment)) {
+      StoreLog.changesEntity(repeatable, atCaller(assignment));
     }
     if (!accumulates) {
       Optional<String> value = constant(assignment.arguments().get(0), assignment.state());
@@ -192,6 +198,20 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
           describe(column),
           atCaller(assignment));
     }
+  }
+
+  /**
+   * Returns whether a query by status has loaded the row, and may find another after this write.
+   */
+  private boolean leavesItsQuery(Check column, Invocation assignment) {
+    Write write =
+        new Write(column.store(), Write.Kind.COLUMN, column.column(), Optional.empty(), Set.of());
+    return query(assignment.receiver().orElseThrow(), assignment.state())
+        .filter(
+            row ->
+                row.kind() == Check.Kind.LOOKUP
+                    || (row.kind() == Check.Kind.STATE_LOOKUP && !write.affects(row)))
+        .isEmpty();
   }
 
   private static boolean dependsOnItself(Check column, Invocation assignment) {
@@ -267,13 +287,14 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
 
   /**
    * Returns whether a retry finds the same row and gives its fields the same values. It may not if
-   * the query selects by a status, if a field depends on its old value, or if a collection was
-   * touched.
+   * * the query selects by a status that changes, if a field depends on its old value, or if a
+   * collection was touched.
    */
   boolean isOnlyOverwritten(AbstractValue entity, State state) {
     return entity.references().isEmpty()
         && query(entity, state)
-            .filter(row -> row.kind() == Check.Kind.LOOKUP && !recomputed.contains(row.site()))
+            .filter(row -> row.kind() == Check.Kind.LOOKUP || row.kind() == Check.Kind.STATE_LOOKUP)
+            .filter(row -> !recomputed.contains(row.site()))
             .filter(
                 row ->
                     Checks.made(state).stream()

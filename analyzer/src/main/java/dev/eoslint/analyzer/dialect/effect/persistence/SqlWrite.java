@@ -40,6 +40,7 @@ import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.Value;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -58,6 +59,12 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
     return Optional.of(of(JooqStatements.givenTo(call).orElse(draft), call.state()))
         .filter(sql -> sql.statement.table().isPresent())
         .map(sql -> sql.describe(call));
+  }
+
+  /** Returns whether a call is given a query of jOOQ, which is built for nothing but running it. */
+  public static boolean runsQuery(Invocation call) {
+    return call.method().toLowerCase(Locale.ROOT).endsWith("execute")
+        && JooqStatements.givenTo(call).isPresent();
   }
 
   static SqlWrite of(Draft draft, State state) {

@@ -20,6 +20,7 @@ import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Grounds.Doubt;
 import dev.eoslint.analyzer.model.Grounds.Harm;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.List;
 import java.util.Optional;
 
@@ -45,6 +46,10 @@ public final class ListenerFlows implements CallObserver {
       flow.get().note(ofTemplate(call));
     } else if (flow.isPresent()
         && call.method().equals("publishEvent")
+        && call.type()
+            .flatMap(JavaType::symbol)
+            .filter(own -> !own.methods(call.method(), call.arguments().size()).isEmpty())
+            .isEmpty()
         && mayHaveUnseenListeners(call)) {
       flow.get()
           .noteUnseenWork(

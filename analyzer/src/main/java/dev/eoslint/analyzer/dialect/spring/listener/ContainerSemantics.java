@@ -147,6 +147,9 @@ public record ContainerSemantics(FactCollector facts) implements LibrarySemantic
       case "getContainerProperties" -> {
         return properties(invocation);
       }
+      case "getConsumerFactory" -> {
+        return invocation.receiverAttribute(CONSUMERS).orElseGet(AbstractValue::opaque);
+      }
       case "setReplyTemplate" -> remember(REPLY_TEMPLATE, invocation);
       case "setContainerCustomizer" -> {
         Execution at = Execution.of(invocation);
