@@ -65,8 +65,9 @@ public sealed interface PassGrounds {
   enum OfCall implements PassGrounds {
     /** All its calls were followed, and none changes another system. */
     NO_EFFECT("A call that is named like a read, a log or a conversion changes no other system."),
-    /** It sets a value that the record gives, or deletes, under a key that a retry has too. */
-    SAME_STATE("The receiver only stores the value, and starts no trigger or other work."),
+    /** It overwrites or deletes, and a retry does so at the same place. */
+    SAME_STATE(
+        "The receiver only stores the value and starts no other work, and a newer timestamp does no harm."),
     /** It carries an idempotency key that comes from the record. */
     KEY_FROM_RECORD(
         "The key differs between events, and the receiver honors it for as long as a retry can come."),

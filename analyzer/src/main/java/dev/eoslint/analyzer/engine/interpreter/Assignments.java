@@ -92,12 +92,19 @@ record Assignments(Interpreter interpreter) {
   private AbstractValue converted(AbstractValue value, Expression target, ExecutionContext at) {
     if (value instanceof AbstractValue.Opaque opaque
         && opaque.type().isEmpty()
-        && target instanceof Expression.Name) {
-      return interpreter
-          .declaredType(target, at)
-          .filter(type -> type.symbol().isEmpty() && !type.isVariable())
-          .<AbstractValue>map(type -> new AbstractValue.Opaque(Optional.of(type), opaque.sources()))
-          .orElse(value);
+        && target.simpleName().flatMap(at.state()::variable).isPresent()) {
+      // What an unknown call returns gets the library type of its variable, as in a declaration.
+      Optional<JavaType> type =
+          interpreter
+              .declaredType(target, at)
+              .filter(
+                  known ->
+                      known.symbol().isEmpty()
+                          && known.name().contains(".")
+                          && !known.name().startsWith("java."));
+      if (type.isPresent()) {
+        return new AbstractValue.Opaque(type, opaque.sources(), opaque.reply(), opaque.lostAt());
+      }
     }
     return ScalarType.of(value).isNumeric()
         ? interpreter

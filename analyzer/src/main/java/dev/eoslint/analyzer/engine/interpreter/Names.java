@@ -258,6 +258,10 @@ record Names(Interpreter interpreter) {
     if (value.isPresent()) {
       return value;
     }
+    if (name.equals("INSTANCE") && type.contains(".")) {
+      // The one object of a singleton, whose calls may have effects.
+      return Optional.of(AbstractValue.ofType(JavaType.library(type)));
+    }
     boolean looksConstant = name.equals(name.toUpperCase(Locale.ROOT)) && type.contains(".");
     return looksConstant
         ? Optional.of(AbstractValue.of(Value.unseenConstant(type, name, site)))

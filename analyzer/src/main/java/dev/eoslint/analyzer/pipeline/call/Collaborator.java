@@ -56,6 +56,7 @@ record Collaborator(String name, Reach reach, Guesser guesser) {
             && !isUsedAsData(variable.get(), call);
     boolean held =
         !local
+            || written.get().lastName().equals(Optional.of("INSTANCE"))
             || given
             || isInterface(call)
             || guesser.ends(Guess.SYSTEM_WORD, name)

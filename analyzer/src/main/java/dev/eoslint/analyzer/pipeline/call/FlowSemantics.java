@@ -50,12 +50,11 @@ public record FlowSemantics(
     clients.describe(call).forEach(what -> trace.add(what, call.site(), call.frame()));
 
     if (trace.mayConsume(call.frame())) {
-      UnseenCalls.functionGivenTo(call)
-          .ifPresent(
-              what -> {
-                trace.add(what, call.site(), call.frame());
-                unread.addFunction(what, call);
-              });
+      Optional<Event.Unseen> function = UnseenCalls.functionGivenTo(call);
+      function.ifPresent(what -> trace.add(what, call.site(), call.frame()));
+      if (function.isPresent() || UnseenCalls.executesUnknownTask(call)) {
+        unread.addFunction(call);
+      }
       plain(call).ifPresent(what -> trace.add(what, call.site(), call.frame()));
     }
   }

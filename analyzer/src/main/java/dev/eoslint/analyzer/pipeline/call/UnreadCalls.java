@@ -79,14 +79,14 @@ public final class UnreadCalls {
   }
 
   /** Records a function of unknown code that a library runs in a transaction, or as its task. */
-  void addFunction(Event.Unseen function, Invocation call) {
+  void addFunction(Invocation call) {
+    Event.Obstacle obstacle = UnseenReasons.UNKNOWN_FUNCTION;
     if (call.site().library().isEmpty() && KafkaTransactions.surround(call)) {
       facts.see(
           new UnreadCall(
               call.site(),
-              "The function given to '%s' %s."
-                  .formatted(call.method(), function.obstacle().predicate()),
-              function.obstacle().remedy(),
+              "The function given to '%s' %s.".formatted(call.method(), obstacle.predicate()),
+              obstacle.remedy(),
               /* inProcess= */ false,
               KafkaTransactions.beginsAround(call.state(), call.frame())));
     }

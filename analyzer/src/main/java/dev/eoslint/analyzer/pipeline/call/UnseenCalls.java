@@ -84,13 +84,23 @@ public record UnseenCalls(CallDefaults defaults) {
     }
     boolean runs =
         (ofJdk && Syntax.runsForEffect(call.method()))
-            || (call.method().equals("execute") && LibraryTypes.isExecutor(call.typeName()))
+            || (executesUnknownTask(call)
+                && Sources.ofAll(call.arguments(), call.state()).isEmpty())
             || ThreadApi.makesThread(call.typeName(), call.method())
             || (call.arguments().size() == 1
                 && ThreadApi.runsInScope(call.typeName(), call.method()));
     return call.argument(0)
         .filter(function -> runs && function.references().isEmpty())
         .map(function -> unknownFunction("the function given to " + call.method(), Risk.EFFECT));
+  }
+
+  /**
+   * Returns whether an executor gets a task of unknown code. One with record data is a hand-off.
+   */
+  static boolean executesUnknownTask(Invocation call) {
+    return call.method().equals("execute")
+        && LibraryTypes.isExecutor(call.typeName())
+        && call.argument(0).filter(task -> task.references().isEmpty()).isPresent();
   }
 
   private static Event.Unseen unknownFunction(String name, Risk risk) {

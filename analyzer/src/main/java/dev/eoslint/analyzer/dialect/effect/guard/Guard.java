@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Site;
 import java.util.Locale;
 import java.util.Optional;
@@ -16,6 +17,15 @@ import java.util.Set;
  * @param found whether the row was found or the claim succeeded; empty if the condition says more
  */
 record Guard(Check check, Site condition, boolean taken, Optional<Boolean> found) {
+
+  /**
+   * Returns whether it tests for a row or one of its fields, and not for just anything of a result.
+   * Where the first of many rows is found, a retry finds the next.
+   */
+  boolean asksForMark() {
+    return (found.isPresent() || check.column().isPresent() || check.kind() != Check.Kind.LOOKUP)
+        && !(found.orElse(false) && LibraryName.LIMITING_FINDER.matches(check.call()));
+  }
 
   /** Whether the code runs for rows that exist, as after looking up the customer of an order. */
   boolean requiresRow() {

@@ -175,7 +175,7 @@ public final class GuardLedger {
       guards.forEach(
           guard ->
               evidence(guard, frame)
-                  .map(found -> covering(found, guard.check(), optional, unmarked))
+                  .map(found -> covering(found, guard, optional, unmarked))
                   .ifPresent(evidence::add));
       return List.copyOf(evidence);
     };
@@ -226,9 +226,10 @@ public final class GuardLedger {
    */
   private IdempotencyEvidence covering(
       IdempotencyEvidence found,
-      Check check,
+      Guard guard,
       Predicate<Check> optional,
       Predicate<Check> unmarked) {
+    Check check = guard.check();
     if (!found.accepted()) {
       return found;
     } else if (releases.isLock(check)) {
@@ -247,7 +248,9 @@ public final class GuardLedger {
     }
     return optional.test(check)
         ? rejected(found, "'%s' checks for a duplicate on one branch only".formatted(check.call()))
-        : isProven(check) ? found.giving(PassGrounds.OfCall.DUPLICATE_CHECK) : found;
+        : isProven(check) && guard.asksForMark()
+            ? found.giving(PassGrounds.OfCall.DUPLICATE_CHECK)
+            : found;
   }
 
   /**

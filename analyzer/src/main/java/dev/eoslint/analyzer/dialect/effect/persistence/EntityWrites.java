@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
 import dev.eoslint.analyzer.dialect.effect.guard.Check;
 import dev.eoslint.analyzer.dialect.effect.guard.Checks;
+import dev.eoslint.analyzer.dialect.effect.guard.Computed;
 import dev.eoslint.analyzer.dialect.effect.guard.Store;
 import dev.eoslint.analyzer.dialect.effect.guard.StoreLog;
 import dev.eoslint.analyzer.dialect.effect.guard.UncheckedInserts;
@@ -22,9 +23,11 @@ import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.ThirdPartySemantics;
 import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.Sequences;
+import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.facts.Rejection;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.knowledge.names.Guess;
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.Effect.Basis;
 import dev.eoslint.analyzer.model.EffectKind;
@@ -227,6 +230,11 @@ public final class EntityWrites implements ThirdPartySemantics {
         && loaded.isOnlyOverwritten(entity, invocation.state())) {
       write = WriteDescription.set();
     }
+    if (modified.isEmpty()
+        && isCalculatedFromRow(entity, store, invocation)
+        && WriteJudge.judge(write).repetition() == Effect.Repetition.SAME_END_STATE) {
+      write = WriteDescription.unknown(Basis.CODE);
+    }
     AbstractValue returned =
         happens(modified.isPresent() ? target.asUpdate() : target, write, result, invocation);
     if (!tracked) {
@@ -261,13 +269,33 @@ public final class EntityWrites implements ThirdPartySemantics {
         .anyMatch(call -> startsWith(call.name(), "onError", "onFailure"));
   }
 
+  /**
+   * Returns whether an entity holds a value that is calculated from some field of its own store.
+   */
+  private static boolean isCalculatedFromRow(AbstractValue entity, Store store, Invocation save) {
+    return Computed.operandsOf(List.of(entity), save.state())
+        .anyMatch(read -> read.column().isEmpty() && read.store().is(store));
+  }
+
   private AbstractValue delete(Target target, Optional<JavaType> entity, Invocation invocation) {
     callbacks.attach(entity, EntityCallbacks.Change.DELETE, invocation);
     reporter.writes(
         Write.of(target.storeOf(entity), Write.Kind.DELETE),
         EffectReporter.callOf(invocation),
         invocation);
-    return happens(target, WriteDescription.set(), invocation.derivedResult(), invocation);
+    // Once the first row of a query is gone, a retry finds the next.
+    boolean takesFirst =
+        Checks.among(Sources.ofAll(invocation.arguments(), invocation.state()), invocation.state())
+            .stream()
+            .anyMatch(
+                query ->
+                    query.store().is(target.storeOf(entity))
+                        && LibraryName.LIMITING_FINDER.matches(query.call()));
+    return happens(
+        target,
+        takesFirst ? WriteDescription.unknown(Basis.CODE) : WriteDescription.set(),
+        invocation.derivedResult(),
+        invocation);
   }
 
   private Optional<AbstractValue> onManager(Target target, Invocation invocation) {

@@ -35,6 +35,7 @@ final class WrittenEntity {
   private final AbstractValue entity;
   private final Optional<TypeSymbol> type;
   private final EntityMapping mapping;
+  private final EntityMappings mappings;
   private final boolean persists;
   private final Invocation invocation;
   private final List<Instance> instances;
@@ -52,6 +53,7 @@ final class WrittenEntity {
       EntityMappings mappings,
       Invocation invocation) {
     this.entity = entity;
+    this.mappings = mappings;
     this.persists = persists;
     this.invocation = invocation;
     this.type =
@@ -213,7 +215,17 @@ final class WrittenEntity {
             .anyMatch(
                 value ->
                     value.references().isEmpty()
-                        && ValueOrigins.of(value, invocation.state()).isUntraced());
+                        ? ValueOrigins.of(value, invocation.state()).isUntraced()
+                        : isNewRow(value));
+  }
+
+  /**
+   * Returns whether a value is an entity that this attempt has made, and that gets a generated id.
+   */
+  private boolean isNewRow(AbstractValue value) {
+    return invocation.state().objects(value, Instance.class).stream()
+        .anyMatch(
+            made -> mappings.of(made.type()).identifier() == EntityMapping.Identifier.GENERATED);
   }
 
   private WriteDescription underGeneratedIdentifier() {
