@@ -4,18 +4,15 @@ import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.EntityChange;
 import dev.eoslint.analyzer.model.EvidentFacts;
 import dev.eoslint.analyzer.model.EvidentTransaction;
-import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.PassGrounds;
 import dev.eoslint.analyzer.model.SenderEffect;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.SwitchedOffCall;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,7 +36,7 @@ final class EffectItems {
 
   Stream<CheckedItem> all() {
     EvidentFacts evident = application.protocol().evident();
-    Map<Site, List<Effect>> byBegin = effectsByBegin();
+    Map<Site, List<Effect>> byBegin = TransactionEffects.byBegin(application);
     Set<Site> run =
         evident.transactions().stream()
             .filter(each -> each.reach() == EvidentTransaction.Reach.RUN)
@@ -75,43 +72,6 @@ final class EffectItems {
                     .flatMap(Function.identity())
                     .map(Effect::site)))
         .flatMap(Function.identity());
-  }
-
-  /** Returns all that each transaction changes, whether or not a rule judges it. */
-  private Map<Site, List<Effect>> effectsByBegin() {
-    Map<Site, List<Effect>> byBegin = new TreeMap<>();
-    Function<Site, List<Effect>> at =
-        begin -> byBegin.computeIfAbsent(begin, first -> new ArrayList<>());
-    EvidentFacts evident = application.protocol().evident();
-    application.transactions().forEach(each -> at.apply(each.begin()).addAll(each.effects()));
-    evident.transactions().stream()
-        .filter(each -> each.reach() == EvidentTransaction.Reach.RUN || !each.effects().isEmpty())
-        .forEach(each -> at.apply(each.site()).addAll(each.effects()));
-    evident.senderEffects().stream()
-        .filter(each -> !each.inDatabaseTransaction())
-        .forEach(each -> at.apply(each.transaction()).add(each.effect()));
-    Set<Site> placed =
-        byBegin.values().stream()
-            .flatMap(List::stream)
-            .map(Effect::site)
-            .collect(Collectors.toSet());
-    // A task that a transactional listener starts is in no transaction, but each retry starts it
-    // again.
-    application.flows().stream()
-        .filter(flow -> flow.origin().kind() == Flow.Kind.LISTENER && flow.commitsInTransaction())
-        .forEach(
-            flow ->
-                flow.effects().stream()
-                    .map(Flow.SideEffect::effect)
-                    .filter(effect -> !placed.contains(effect.site()))
-                    .forEach(effect -> at.apply(flow.entry()).add(effect)));
-    byBegin.values().forEach(effects -> effects.removeIf(EffectItems::isProvenRead));
-    return byBegin;
-  }
-
-  static boolean isProvenRead(Effect effect) {
-    return effect.repetition() == Effect.Repetition.READS_ONLY
-        && effect.basis() == Effect.Basis.CODE;
   }
 
   /**

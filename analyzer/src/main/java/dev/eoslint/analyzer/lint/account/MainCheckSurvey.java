@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -39,7 +40,9 @@ public final class MainCheckSurvey {
     Map<MainFindings.Place, CheckedItem> worst = new LinkedHashMap<>();
     UnfollowedItems unfollowed = new UnfollowedItems(read, followed);
     Stream.of(
-            followed.stream().flatMap(item -> unfollowed.unlessDisputed(item, gaps).stream()),
+            followed.stream()
+                .map(unfollowed.disputes(gaps)::unlessDisputed)
+                .flatMap(Optional::stream),
             ConsumerItems.ofOtherInfos(read.application(), main, followed),
             unfollowed.all(gaps))
         .flatMap(Function.identity())

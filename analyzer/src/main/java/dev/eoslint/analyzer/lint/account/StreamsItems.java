@@ -99,7 +99,7 @@ record StreamsItems(KafkaApplication application, EffectItems effects) {
         .flatMap(step -> step.actions().stream())
         .filter(Effect.class::isInstance)
         .map(Effect.class::cast)
-        .filter(effect -> !EffectItems.isProvenRead(effect));
+        .filter(effect -> !TransactionEffects.isProvenRead(effect));
   }
 
   /** Returns the entries of the topologies for which a setting asks for exactly-once. */

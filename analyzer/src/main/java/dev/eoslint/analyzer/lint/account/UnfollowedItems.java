@@ -9,7 +9,6 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.project.Modules;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -43,38 +42,9 @@ final class UnfollowedItems {
     this.outside = OutsideItems.of(read.unattached(), transactional);
   }
 
-  /**
-   * Returns what is left of an item that has passed on a setting. It goes if an unread file may
-   * replace the value, or another profile fails, since those have the item. A gap on the setting
-   * leaves it not checked.
-   */
-  Optional<CheckedItem> unlessDisputed(CheckedItem item, List<CoverageGap> gaps) {
-    if (item.outcome() != CheckedItem.Outcome.PASSED || item.check() == MainCheck.EFFECTS) {
-      return Optional.of(item);
-    }
-    ApplicationModule module = moduleOf(item.site());
-    Optional<CoverageGap> doubt =
-        gaps.stream()
-            .filter(
-                gap ->
-                    gap.kind() == CoverageGap.Kind.UNKNOWN_SETTING
-                        && !gap.headline()
-                        && gap.site().equals(item.site()))
-            .findFirst();
-    if (outside.mayReplace(item.check(), module)
-        || (doubt.isPresent() && fails(item.check(), module))) {
-      return Optional.empty();
-    }
-    return Optional.of(doubt.map(new Items(item.check())::notChecked).orElse(item));
-  }
-
-  private boolean fails(MainCheck check, ApplicationModule module) {
-    return followed.stream()
-        .anyMatch(
-            item ->
-                item.check() == check
-                    && item.outcome() == CheckedItem.Outcome.FAILED
-                    && moduleOf(item.site()).equals(module));
+  /** Returns what can dispute the passes of the model. */
+  DisputedSettings disputes(List<CoverageGap> gaps) {
+    return new DisputedSettings(modules, outside, followed, gaps);
   }
 
   private void addWithLibraries(ApplicationModule module, Set<ApplicationModule> all) {

@@ -33,7 +33,7 @@ record UnreadItems(List<UnreadCall> calls) {
             call.inProcess()
                 ? Items.EFFECTS.notApplicable(
                     call.site(),
-                    call.reason() + " By its receiver and its use, it stays in the process.")
+                    call.reason() + " It seems to only read, or to stay in the process.")
                 : Items.EFFECTS.notChecked(call.site(), call.reason(), call.remedy()));
       }
     }

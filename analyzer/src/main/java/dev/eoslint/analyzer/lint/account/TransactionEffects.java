@@ -1,0 +1,57 @@
+package dev.eoslint.analyzer.lint.account;
+
+import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.EvidentFacts;
+import dev.eoslint.analyzer.model.EvidentTransaction;
+import dev.eoslint.analyzer.model.Flow;
+import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.model.Site;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Collects the effects of each transaction, from all parts of the model that have any. */
+final class TransactionEffects {
+  private TransactionEffects() {}
+
+  /** Returns all that each transaction changes, whether or not a rule judges it. */
+  static Map<Site, List<Effect>> byBegin(KafkaApplication application) {
+    Map<Site, List<Effect>> byBegin = new TreeMap<>();
+    Function<Site, List<Effect>> at =
+        begin -> byBegin.computeIfAbsent(begin, first -> new ArrayList<>());
+    EvidentFacts evident = application.protocol().evident();
+    application.transactions().forEach(each -> at.apply(each.begin()).addAll(each.effects()));
+    evident.transactions().stream()
+        .filter(each -> each.reach() == EvidentTransaction.Reach.RUN || !each.effects().isEmpty())
+        .forEach(each -> at.apply(each.site()).addAll(each.effects()));
+    evident.senderEffects().stream()
+        .filter(each -> !each.inDatabaseTransaction())
+        .forEach(each -> at.apply(each.transaction()).add(each.effect()));
+    Set<Site> placed =
+        byBegin.values().stream()
+            .flatMap(List::stream)
+            .map(Effect::site)
+            .collect(Collectors.toSet());
+    // A task that a transactional listener starts is in no transaction, but each retry starts it
+    // again.
+    application.flows().stream()
+        .filter(flow -> flow.origin().kind() == Flow.Kind.LISTENER && flow.commitsInTransaction())
+        .forEach(
+            flow ->
+                flow.effects().stream()
+                    .map(Flow.SideEffect::effect)
+                    .filter(effect -> !placed.contains(effect.site()))
+                    .forEach(effect -> at.apply(flow.entry()).add(effect)));
+    byBegin.values().forEach(effects -> effects.removeIf(TransactionEffects::isProvenRead));
+    return byBegin;
+  }
+
+  static boolean isProvenRead(Effect effect) {
+    return effect.repetition() == Effect.Repetition.READS_ONLY
+        && effect.basis() == Effect.Basis.CODE;
+  }
+}
