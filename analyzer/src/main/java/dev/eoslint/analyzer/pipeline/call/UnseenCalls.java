@@ -84,8 +84,6 @@ public record UnseenCalls(CallDefaults defaults) {
     }
     boolean runs =
         (ofJdk && Syntax.runsForEffect(call.method()))
-            || (executesUnknownTask(call)
-                && Sources.ofAll(call.arguments(), call.state()).isEmpty())
             || ThreadApi.makesThread(call.typeName(), call.method())
             || (call.arguments().size() == 1
                 && ThreadApi.runsInScope(call.typeName(), call.method()));
@@ -94,13 +92,14 @@ public record UnseenCalls(CallDefaults defaults) {
         .map(function -> unknownFunction("the function given to " + call.method(), Risk.EFFECT));
   }
 
-  /**
-   * Returns whether an executor gets a task of unknown code. One with record data is a hand-off.
-   */
+  /** Returns whether an executor gets a task of unknown code. */
   static boolean executesUnknownTask(Invocation call) {
     return call.method().equals("execute")
         && LibraryTypes.isExecutor(call.typeName())
-        && call.argument(0).filter(task -> task.references().isEmpty()).isPresent();
+        && call.argument(0)
+            .filter(
+                task -> task.references().isEmpty() && call.state().projectTypeOf(task).isEmpty())
+            .isPresent();
   }
 
   private static Event.Unseen unknownFunction(String name, Risk risk) {
