@@ -8,10 +8,13 @@ import java.util.List;
  *
  * @param field the entity and its field, for messages
  * @param repeatable whether a retry finds the same row and gives it the same value
+ * @param ofSender whether only a send in the transaction of the database can open the Kafka
+ *     transaction
  * @param transactions the begins of the transactions around it
  */
 @Internal
-public record EntityChange(Site site, String field, boolean repeatable, List<Site> transactions) {
+public record EntityChange(
+    Site site, String field, boolean repeatable, boolean ofSender, List<Site> transactions) {
 
   /** Copies the begins. */
   public EntityChange {

@@ -73,8 +73,21 @@ record CallItems(MainFindings findings, Objections objections) {
             site, "By its name and its use, '%s' is a query.".formatted(effect.call()));
   }
 
+  /**
+   * Returns the item of a write in code that consumes no records, which its database rolls back.
+   */
+  static CheckedItem ofRolledBack(Site site, String write) {
+    return Items.EFFECTS.notApplicable(
+        site,
+        "'%s' is part of the database's transaction, and no record is redelivered."
+            .formatted(write));
+  }
+
   /** Returns the item of a write that only dirty checking makes. */
   static CheckedItem ofChange(EntityChange change) {
+    if (change.ofSender()) {
+      return ofRolledBack(change.site(), change.field());
+    }
     return change.repeatable()
         ? Items.EFFECTS.passed(
             change.site(),

@@ -2,9 +2,11 @@ package dev.eoslint.analyzer.lint.account;
 
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.CoverageGap;
+import dev.eoslint.analyzer.model.PassGrounds;
 import dev.eoslint.analyzer.project.Modules;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Withdraws the pass of a setting that something outside the model disputes.
@@ -33,15 +35,24 @@ record DisputedSettings(
                         && gap.site().equals(item.site()))
             .findFirst();
     if (outside.mayReplace(item.check(), module)
-        || (doubt.isPresent() && fails(item.check(), module))) {
+        || isReplacedInAFile(item, module)
+        || (doubt.isPresent() && failures(item.check(), module).findAny().isPresent())) {
       return Optional.empty();
     }
     return Optional.of(doubt.map(new Items(item.check())::notChecked).orElse(item));
   }
 
-  private boolean fails(MainCheck check, ApplicationModule module) {
+  /**
+   * Returns whether a pass rests on a default, and a file of the module has a wrong value instead.
+   */
+  private boolean isReplacedInAFile(CheckedItem passed, ApplicationModule module) {
+    return passed.grounds().equals(Optional.of(PassGrounds.OfSetting.SAFE_DEFAULT))
+        && failures(passed.check(), module).anyMatch(failed -> !failed.site().isInCode());
+  }
+
+  private Stream<CheckedItem> failures(MainCheck check, ApplicationModule module) {
     return followed.stream()
-        .anyMatch(
+        .filter(
             item ->
                 item.check() == check
                     && item.outcome() == CheckedItem.Outcome.FAILED

@@ -62,7 +62,9 @@ final class EffectItems {
             notRun.stream(),
             evident.switchedOff().stream().map(EffectItems::ofSwitchedOff),
             partial.all(),
-            rolledBack.stream().map(EffectItems::ofRolledBack),
+            rolledBack.stream()
+                .map(SenderEffect::effect)
+                .map(write -> CallItems.ofRolledBack(CallItems.inOwnCode(write), write.call())),
             byBegin.entrySet().stream().flatMap(each -> of(each.getKey(), each.getValue())),
             unread.beside(
                 Stream.of(
@@ -98,13 +100,6 @@ final class EffectItems {
                 PassGrounds.OfCall.NO_EFFECT,
                 "Outside Kafka, this transaction changes nothing that a retry could repeat."))
         : effects.stream().flatMap(calls::of);
-  }
-
-  private static CheckedItem ofRolledBack(SenderEffect write) {
-    return Items.EFFECTS.notApplicable(
-        CallItems.inOwnCode(write.effect()),
-        "'%s' is part of the database's transaction, and no record is redelivered."
-            .formatted(write.effect().call()));
   }
 
   private static CheckedItem ofSwitchedOff(SwitchedOffCall call) {

@@ -9,8 +9,12 @@ import dev.eoslint.analyzer.facts.CallMeanings;
 import dev.eoslint.analyzer.facts.CallMeanings.Place;
 import dev.eoslint.analyzer.facts.CallMeanings.UnsavedChange;
 import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.facts.SynchronizedTransactions;
+import dev.eoslint.analyzer.facts.TransactionBoundary;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.EntityChange;
+import dev.eoslint.analyzer.model.Site;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -43,15 +47,25 @@ public final class StoreLog implements CallObserver {
     call.engine().semantics(StoreLog.class).forEach(log -> log.add(write, call));
   }
 
-  /** Says that dirty checking writes what {@code assignment} sets, in a Kafka transaction. */
+  /**
+   * Says that dirty checking writes what {@code assignment} sets, if that may be in a Kafka
+   * transaction.
+   */
   public static void changesEntity(boolean repeatable, Invocation assignment) {
-    EntityChange change =
-        new EntityChange(
-            assignment.site(),
-            assignment.type().map(type -> type.simpleName() + ".").orElse("") + assignment.method(),
-            repeatable,
-            KafkaTransactions.beginsAround(assignment.state(), assignment.frame()));
-    assignment.engine().semantics(StoreLog.class).forEach(log -> log.facts.see(change));
+    boolean ofSender = !KafkaTransactions.surround(assignment);
+    List<Site> begins =
+        ofSender
+            ? SynchronizedTransactions.boundariesAround(assignment.frame()).stream()
+                .map(TransactionBoundary::site)
+                .toList()
+            : KafkaTransactions.beginsAround(assignment.state(), assignment.frame());
+    if (!begins.isEmpty()) {
+      String field =
+          assignment.type().map(type -> type.simpleName() + ".").orElse("") + assignment.method();
+      EntityChange change =
+          new EntityChange(assignment.site(), field, repeatable, ofSender, begins);
+      assignment.engine().semantics(StoreLog.class).forEach(log -> log.facts.see(change));
+    }
   }
 
   /** Says that the sources do not show whether a unique key stops a copy of {@code insert}. */

@@ -9,7 +9,6 @@ import dev.eoslint.analyzer.dialect.effect.guard.StoreLog;
 import dev.eoslint.analyzer.dialect.effect.guard.UnitOfWork;
 import dev.eoslint.analyzer.dialect.effect.guard.Write;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
-import dev.eoslint.analyzer.dialect.effect.idempotency.KafkaTransactions;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.AbstractValue.Opaque;
@@ -180,7 +179,7 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
     if (!repeatable) {
       recomputed.add(column.site());
     }
-    if (!accumulates && isDirtyChecked(assignment) && KafkaTransactions.surround(assignment)) {
+    if (!accumulates && isDirtyChecked(assignment)) {
       StoreLog.changesEntity(repeatable, atCaller(assignment));
     }
     if (!accumulates) {

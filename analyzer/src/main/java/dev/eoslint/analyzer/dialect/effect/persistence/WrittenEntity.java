@@ -214,18 +214,25 @@ final class WrittenEntity {
         || valuesOf(field)
             .anyMatch(
                 value ->
-                    value.references().isEmpty()
-                        ? ValueOrigins.of(value, invocation.state()).isUntraced()
-                        : isNewRow(value));
+                    refersToGeneratedId(field)
+                        ? !isLoadedRow(value)
+                        : value.references().isEmpty()
+                            && ValueOrigins.of(value, invocation.state()).isUntraced());
   }
 
   /**
-   * Returns whether a value is an entity that this attempt has made, and that gets a generated id.
+   * Returns whether a field refers to another entity, whose id is new unless a query has found it.
    */
-  private boolean isNewRow(AbstractValue value) {
-    return invocation.state().objects(value, Instance.class).stream()
-        .anyMatch(
-            made -> mappings.of(made.type()).identifier() == EntityMapping.Identifier.GENERATED);
+  private boolean refersToGeneratedId(String field) {
+    return type.flatMap(own -> own.field(field))
+        .flatMap(association -> association.type().symbol())
+        .filter(other -> mappings.of(other).identifier() == EntityMapping.Identifier.GENERATED)
+        .isPresent();
+  }
+
+  private boolean isLoadedRow(AbstractValue value) {
+    return value.references().isEmpty()
+        && !Checks.among(value.sources(), invocation.state()).isEmpty();
   }
 
   private WriteDescription underGeneratedIdentifier() {
