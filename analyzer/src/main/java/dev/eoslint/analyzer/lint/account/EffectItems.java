@@ -12,6 +12,7 @@ import dev.eoslint.analyzer.model.SwitchedOffCall;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -81,25 +82,32 @@ final class EffectItems {
    * followed, and otherwise the code that was not has items of its own.
    */
   Stream<CheckedItem> of(Site begin, List<Effect> effects) {
-    List<EntityChange> changes =
+    Optional<EntityChange> change =
         application.protocol().evident().entityChanges().stream()
-            .filter(change -> change.transactions().contains(begin))
-            .toList();
-    if (effects.isEmpty() && !changes.isEmpty()) {
-      return changes.stream()
-          .min(Comparator.comparing(EntityChange::repeatable))
-          .map(CallItems::ofChange)
-          .stream();
+            .filter(each -> each.transactions().contains(begin))
+            .min(Comparator.comparing(EntityChange::repeatable));
+    if (!effects.isEmpty()) {
+      List<CheckedItem> items = effects.stream().flatMap(calls::of).toList();
+      // A guard of the other effects, or the doubt about a save, covers dirty checking too.
+      boolean covered =
+          items.isEmpty()
+              || items.stream()
+                  .anyMatch(
+                      item -> !item.grounds().equals(Optional.of(PassGrounds.OfCall.SAME_STATE)));
+      return Stream.concat(
+          items.stream(),
+          change.filter(each -> !covered && !each.repeatable()).map(CallItems::ofChange).stream());
+    } else if (change.isPresent()) {
+      return Stream.of(CallItems.ofChange(change.get()));
     }
-    return effects.isEmpty()
-            && !unread.areIn(begin)
-            && StreamsItems.topologiesUnder(begin, application).noneMatch(unread::areIn)
-        ? Stream.of(
+    return unread.areIn(begin)
+            || StreamsItems.topologiesUnder(begin, application).anyMatch(unread::areIn)
+        ? Stream.empty()
+        : Stream.of(
             Items.EFFECTS.passed(
                 begin,
                 PassGrounds.OfCall.NO_EFFECT,
-                "Outside Kafka, this transaction changes nothing that a retry could repeat."))
-        : effects.stream().flatMap(calls::of);
+                "Outside Kafka, this transaction changes nothing that a retry could repeat."));
   }
 
   private static CheckedItem ofSwitchedOff(SwitchedOffCall call) {

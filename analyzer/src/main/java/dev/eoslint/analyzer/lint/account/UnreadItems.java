@@ -32,8 +32,7 @@ record UnreadItems(List<UnreadCall> calls) {
         items.add(
             call.inProcess()
                 ? Items.EFFECTS.notApplicable(
-                    call.site(),
-                    call.reason() + " It seems to only read, or to stay in the process.")
+                    call.site(), call.reason() + " It seems to stay in the process.")
                 : Items.EFFECTS.notChecked(call.site(), call.reason(), call.remedy()));
       }
     }

@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.pipeline.call;
 
 import dev.eoslint.analyzer.dialect.effect.call.IdleCode;
-import dev.eoslint.analyzer.dialect.effect.call.OperationName;
 import dev.eoslint.analyzer.dialect.effect.idempotency.KafkaTransactions;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.query.Syntax;
@@ -157,20 +156,7 @@ public final class UnreadCalls {
       return true;
     }
     return commands.roleInTransaction(call) == Commands.Role.HARMLESS
-        && (onlyAsks(call)
-            || (!commands.targetOf(call).isExternal()
-                && call.type()
-                    .flatMap(JavaType::symbol)
-                    .filter(TypeSymbol::isInterface)
-                    .isEmpty()));
-  }
-
-  /** Returns whether the verb of a call asks, and the code uses the answer. */
-  private static boolean onlyAsks(UnfollowedCall call) {
-    OperationName name = OperationName.of(call.method());
-    return name.asks()
-        && !name.changes()
-        && !name.hasSecondVerb()
-        && !Syntax.isDropped(call.site(), call.frame());
+        && !commands.targetOf(call).isExternal()
+        && call.type().flatMap(JavaType::symbol).filter(TypeSymbol::isInterface).isEmpty();
   }
 }

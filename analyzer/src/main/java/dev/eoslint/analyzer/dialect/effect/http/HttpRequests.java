@@ -51,7 +51,7 @@ public final class HttpRequests {
           : new PutRequests(draft, request, ownNames(draft, request).toList()).describe();
     } else if (draft.asksForToken()) {
       return WriteDescription.read();
-    } else if (Queries.fetchesCredential(request)) {
+    } else if (Queries.fetchesCredential(draft, request)) {
       return WriteDescription.apparentRead();
     } else if (draft.mayHideKey(request)) {
       return unseen(draft, request);

@@ -1,9 +1,11 @@
 package dev.eoslint.analyzer.dialect.effect.http;
 
+import dev.eoslint.analyzer.dialect.effect.call.Draft;
 import dev.eoslint.analyzer.dialect.effect.call.OperationName;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject;
+import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
@@ -15,6 +17,7 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Recognizes a POST that only asks for something, where its URL does not say so. */
 final class Queries {
@@ -34,18 +37,23 @@ final class Queries {
   }
 
   /**
-   * Returns whether the method that sends a request is named for getting a credential, and returns
-   * it.
+   * Returns whether a method is named for getting a credential, and returns it. A token for record
+   * data, as for a card, is one more with each request.
    */
-  static boolean fetchesCredential(Invocation request) {
-    return request
-        .frame()
-        .method()
-        .map(MethodSymbol::declaration)
-        .filter(
-            method ->
-                Guess.LOGIN_METHOD.matches(method.name()) && keepsResponse(method, request.site()))
-        .isPresent();
+  static boolean fetchesCredential(Draft draft, Invocation request) {
+    return Sources.ofAll(
+                Stream.concat(draft.body().stream(), draft.url().stream()).toList(),
+                request.state())
+            .isEmpty()
+        && request
+            .frame()
+            .method()
+            .map(MethodSymbol::declaration)
+            .filter(
+                method ->
+                    Guess.LOGIN_METHOD.matches(method.name())
+                        && keepsResponse(method, request.site()))
+            .isPresent();
   }
 
   /**

@@ -286,7 +286,7 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
 
   /**
    * Returns whether a retry finds the same row and gives its fields the same values. It may not if
-   * * the query selects by a status that changes, if a field depends on its old value, or if a
+   * the query selects by a status that changes, if a field depends on its old value, or if a
    * collection was touched.
    */
   boolean isOnlyOverwritten(AbstractValue entity, State state) {
