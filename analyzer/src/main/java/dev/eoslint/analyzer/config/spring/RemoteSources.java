@@ -30,7 +30,7 @@ public final class RemoteSources {
         configuredIn(document));
   }
 
-  /** Returns the same, without the clients that only a variable can turn on. */
+  /** Returns the entries of {@link #in}, except for clients that only a variable turns on. */
   public static Stream<ConfigEntry> usedByDefault(ConfigDocument document) {
     List<String> off =
         PREFIXES.stream()

@@ -244,7 +244,7 @@ record Closures(Interpreter interpreter) {
         && method.modifiers().contains("public");
   }
 
-  /** As in {@code TransactionCallbackWithoutResult}, whose public method calls a protected one. */
+  /** Returns whether it is the one protected method of a callback, which its base class calls. */
   private static boolean isHook(Method method, TypeSymbol type) {
     return type.isLocal()
         && method.modifiers().contains("protected")
