@@ -16,7 +16,7 @@ final class ProceedingAdvice {
     return advice.declaration().body().filter(body -> proceeds(body.statements())).isPresent();
   }
 
-  /** Every path through {@code code} proceeds once, and lets a failure out. */
+  /** Returns whether every path through {@code code} proceeds once, and lets a failure out. */
   private static boolean proceeds(List<Statement> code) {
     for (int index = 0; index < code.size(); index++) {
       Statement each = code.get(index);
