@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.evident;
 
 import dev.eoslint.analyzer.engine.query.Syntax;
+import dev.eoslint.analyzer.engine.query.TypedExpression;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.TreeWalk;
@@ -17,17 +18,17 @@ final class Assignments {
   private Assignments() {}
 
   /** Returns the value of a local variable that is assigned once. */
-  static Optional<Code> ofLocal(Variable local, TypeSymbol in) {
+  static Optional<TypedExpression> ofLocal(Variable local, TypeSymbol in) {
     return only(allOfLocal(local, in));
   }
 
   /** Returns the value of a field that is assigned once, and that nothing else can fill. */
-  static Optional<Code> ofField(TypeSymbol.FieldSymbol field) {
+  static Optional<TypedExpression> ofField(TypeSymbol.FieldSymbol field) {
     return only(allOfField(field));
   }
 
   /** Returns all that is assigned to a local variable. */
-  static List<Code> allOfLocal(Variable local, TypeSymbol in) {
+  static List<TypedExpression> allOfLocal(Variable local, TypeSymbol in) {
     return present(Stream.concat(local.initialiser().stream(), changesOf(local, in)), in);
   }
 
@@ -41,7 +42,7 @@ final class Assignments {
   /**
    * Returns all that is assigned to a field; nothing if a framework or another class can fill it.
    */
-  static List<Code> allOfField(TypeSymbol.FieldSymbol field) {
+  static List<TypedExpression> allOfField(TypeSymbol.FieldSymbol field) {
     Variable declared = field.declaration();
     TypeSymbol owner = field.owner();
     if (!declared.isFinal()
@@ -57,7 +58,7 @@ final class Assignments {
                         code.assigned()
                             .filter(
                                 target -> target.lastName().equals(Optional.of(declared.name())))
-                            .filter(target -> new Code(target, owner).local().isEmpty())
+                            .filter(target -> new TypedExpression(target, owner).local().isEmpty())
                             .isPresent())
                 .map(Assignments::valueOf)),
         owner);
@@ -80,13 +81,13 @@ final class Assignments {
                     TreeWalk.find(Expression.Assignment.class, user.declaration())
                         .anyMatch(
                             change ->
-                                new Code(change.target(), user.owner())
+                                new TypedExpression(change.target(), user.owner())
                                     .field()
                                     .equals(Optional.of(field))));
   }
 
   /** Returns what the callers of a method or constructor pass for one parameter. */
-  static List<Code> ofParameter(MethodSymbol method, int index) {
+  static List<TypedExpression> ofParameter(MethodSymbol method, int index) {
     Method declared = method.declaration();
     String name = declared.isConstructor() ? method.owner().declaration().name() : declared.name();
     return Stream.concat(
@@ -96,7 +97,7 @@ final class Assignments {
         .flatMap(
             user ->
                 TreeWalk.findMentioning(name, Expression.class, user.declaration())
-                    .map(code -> new Code(code, user)))
+                    .map(code -> new TypedExpression(code, user)))
         .filter(use -> Syntax.argumentsOf(use.expression()).size() == declared.parameters().size())
         .filter(
             use ->
@@ -115,11 +116,14 @@ final class Assignments {
         : change;
   }
 
-  private static Optional<Code> only(List<Code> values) {
+  private static Optional<TypedExpression> only(List<TypedExpression> values) {
     return values.size() == 1 ? Optional.of(values.get(0)) : Optional.empty();
   }
 
-  private static List<Code> present(Stream<Expression> values, TypeSymbol in) {
-    return values.filter(value -> !value.isNull()).map(value -> new Code(value, in)).toList();
+  private static List<TypedExpression> present(Stream<Expression> values, TypeSymbol in) {
+    return values
+        .filter(value -> !value.isNull())
+        .map(value -> new TypedExpression(value, in))
+        .toList();
   }
 }

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.evident;
 
 import dev.eoslint.analyzer.dialect.spi.TextParser;
+import dev.eoslint.analyzer.engine.query.TypedExpression;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.FileKind;
@@ -25,7 +26,7 @@ final class BeanExpressions {
   private BeanExpressions() {}
 
   /** Returns the getters behind the topics of the annotation at {@code entry}. */
-  static Stream<Code> ofListenerAt(Site entry, JavaProject project) {
+  static Stream<TypedExpression> ofListenerAt(Site entry, JavaProject project) {
     return project.sources().file(entry.file()).stream()
         .filter(file -> file.kind() == FileKind.JAVA)
         .flatMap(file -> project.typesIn(file).stream())
@@ -52,11 +53,14 @@ final class BeanExpressions {
             .flatMap(file -> project.typesIn(file).stream().limit(1));
   }
 
-  private static Stream<Code> getter(String member, TypeSymbol bean, Site site) {
+  private static Stream<TypedExpression> getter(String member, TypeSymbol bean, Site site) {
     return Stream.of("get" + capitalized(member), member)
         .filter(name -> !bean.methods(name, 0).isEmpty())
         .limit(1)
-        .map(name -> new Code(new Expression.Call(site, Optional.empty(), name, List.of()), bean));
+        .map(
+            name ->
+                new TypedExpression(
+                    new Expression.Call(site, Optional.empty(), name, List.of()), bean));
   }
 
   private static String capitalized(String name) {

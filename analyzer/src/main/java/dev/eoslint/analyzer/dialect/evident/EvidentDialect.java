@@ -134,7 +134,8 @@ public final class EvidentDialect implements Dialect {
                           .filter(own)
                           .isPresent());
       mayRun = interpreter::mayRun;
-      // Code that knows its producer only by an interface of the project is no entry point.
+      // Code that knows its producer only by an interface of the project is no entry
+      // point.
       interpreter.runRemaining(
           runs.stream()
               .map(run -> run.span().method())

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.evident;
 
+import dev.eoslint.analyzer.engine.query.TypedExpression;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
@@ -18,11 +19,11 @@ import java.util.stream.Stream;
  *
  * @param takeStep returns false once the budget is spent
  */
-record Holders(Function<Code, Value> values, BooleanSupplier takeStep) {
+record Holders(Function<TypedExpression, Value> values, BooleanSupplier takeStep) {
   /**
    * Returns what tells an object from others of its class; empty if it seems to be the only one.
    */
-  String of(Code object) {
+  String of(TypedExpression object) {
     Expression expression = object.expression();
     if (!takeStep.getAsBoolean()) {
       return expression.site().toString();
@@ -46,13 +47,13 @@ record Holders(Function<Code, Value> values, BooleanSupplier takeStep) {
           .filter(any -> expression instanceof Expression.Select)
           .orElse("");
     }
-    List<Code> assigned = valuesOf(object);
+    List<TypedExpression> assigned = valuesOf(object);
     return assigned.isEmpty()
         ? variable.filter(own -> hasSibling(own, object)).map(Variable::name).orElse("")
         : assigned.stream().map(this::of).distinct().sorted().collect(Collectors.joining());
   }
 
-  private static List<Code> valuesOf(Code variable) {
+  private static List<TypedExpression> valuesOf(TypedExpression variable) {
     Variable local = variable.local().orElse(null);
     if (local == null) {
       return variable.field().flatMap(Assignments::ofField).stream().toList();
@@ -67,7 +68,7 @@ record Holders(Function<Code, Value> values, BooleanSupplier takeStep) {
         .orElseGet(() -> Assignments.ofLocal(local, variable.in()).stream().toList());
   }
 
-  private static boolean hasSibling(Variable own, Code use) {
+  private static boolean hasSibling(Variable own, TypedExpression use) {
     TypeDeclaration type =
         use.field().map(TypeSymbol.FieldSymbol::owner).orElse(use.in()).declaration();
     return Stream.concat(Stream.of(type.fields()), type.methods().stream().map(Method::parameters))

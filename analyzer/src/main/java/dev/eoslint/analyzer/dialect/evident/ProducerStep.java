@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.evident;
 
+import dev.eoslint.analyzer.engine.query.TypedExpression;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.Optional;
@@ -12,6 +13,6 @@ record ProducerStep(Expression.Call call, TypeSymbol in) {
   }
 
   private Optional<TypeSymbol.FieldSymbol> field() {
-    return call.scope().flatMap(scope -> new Code(scope, in).field());
+    return call.scope().flatMap(scope -> new TypedExpression(scope, in).field());
   }
 }

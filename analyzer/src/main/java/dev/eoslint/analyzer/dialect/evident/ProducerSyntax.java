@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.evident;
 
 import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
+import dev.eoslint.analyzer.engine.query.TypedExpression;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
@@ -51,7 +52,7 @@ record ProducerSyntax(TypeSymbol type) {
         || call.arguments().size() != 1
         || !(call.arguments().get(0) instanceof Expression.Lambda callback)
         || callback.parameters().size() != 1
-        || new Code(call, type).callee().isPresent()) {
+        || new TypedExpression(call, type).callee().isPresent()) {
       return Optional.empty();
     }
     String operations = callback.parameters().get(0).name();
@@ -75,7 +76,7 @@ record ProducerSyntax(TypeSymbol type) {
     Optional<String> receiver = call.scope().flatMap(ProducerSyntax::spelling);
     return typesOfReceiver(call).anyMatch(each -> KafkaTypes.isProducer(Optional.of(each)))
         || (receiver.isPresent()
-            && new Code(call, type).callee().isEmpty()
+            && new TypedExpression(call, type).callee().isEmpty()
             && TreeWalk.find(Expression.Call.class, type.declaration())
                 .anyMatch(
                     other ->
@@ -84,7 +85,7 @@ record ProducerSyntax(TypeSymbol type) {
   }
 
   private Stream<JavaType> typesOfReceiver(Expression.Call call) {
-    return call.scope().flatMap(scope -> new Code(scope, type).type()).stream()
+    return call.scope().flatMap(scope -> new TypedExpression(scope, type).type()).stream()
         .flatMap(
             declared ->
                 Stream.concat(
@@ -98,7 +99,7 @@ record ProducerSyntax(TypeSymbol type) {
         || (call.name().equals(SEND)
             && call.arguments().stream()
                 .limit(1)
-                .flatMap(record -> new Code(record, type).type().stream())
+                .flatMap(record -> new TypedExpression(record, type).type().stream())
                 .anyMatch(each -> each.is(KafkaTypes.PRODUCER_RECORD)));
   }
 

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.evident;
 
 import dev.eoslint.analyzer.engine.query.Syntax;
+import dev.eoslint.analyzer.engine.query.TypedExpression;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
@@ -99,7 +100,7 @@ final class ProtocolHelpers {
                     && each.getKey().declaration().accepts(call.arguments().size()))
         .filter(
             each ->
-                new Code(call, in)
+                new TypedExpression(call, in)
                     .callee()
                     .filter(callee -> each.getKey().owner().lineage().contains(callee.owner()))
                     .isPresent())

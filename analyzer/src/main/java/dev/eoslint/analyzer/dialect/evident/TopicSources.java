@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.query.Syntax;
+import dev.eoslint.analyzer.engine.query.TypedExpression;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.facts.ClientFact;
@@ -82,7 +83,7 @@ final class TopicSources implements LibrarySemantics {
           if (!settled.contains(use.user())) {
             Syntax.argumentsAt(use.call(), frame)
                 .limit(1)
-                .forEach(topic -> report(use.user(), new Code(topic, frame.type())));
+                .forEach(topic -> report(use.user(), new TypedExpression(topic, frame.type())));
           }
         });
     for (PipelineFact pipeline : facts.pipelines()) {
@@ -97,7 +98,7 @@ final class TopicSources implements LibrarySemantics {
     }
   }
 
-  private void report(Site user, Code topic) {
+  private void report(Site user, TypedExpression topic) {
     Value value = WrittenValues.of(topic.expression(), topic.in(), this::underKey);
     (value instanceof Value.OneOf choice ? choice.alternatives() : List.of(value))
         .stream()

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.dialect.evident;
 
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.jdk.ExternalValues;
+import dev.eoslint.analyzer.engine.query.TypedExpression;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
@@ -66,10 +67,10 @@ public final class WrittenValues {
    */
   public static Value of(
       Expression expression, TypeSymbol in, BiFunction<String, Site, Value> lookups) {
-    return new WrittenValues(lookups).of(new Code(expression, in));
+    return new WrittenValues(lookups).of(new TypedExpression(expression, in));
   }
 
-  private Value of(Code code) {
+  private Value of(TypedExpression code) {
     Expression expression = code.expression();
     if (!takeStep() || expression.isNull()) {
       return Value.unknown();
@@ -115,7 +116,7 @@ public final class WrittenValues {
   }
 
   /** Returns the value of a variable that is assigned once, or gets an option and its fallback. */
-  private Optional<Value> assigned(List<Code> values) {
+  private Optional<Value> assigned(List<TypedExpression> values) {
     return switch (values.size()) {
       case 1 -> Optional.of(of(values.get(0)));
       case 2 -> optionWithFallback(values.stream().map(this::of).toList());
@@ -150,7 +151,7 @@ public final class WrittenValues {
   }
 
   /** A bound field is its property, which a listener may name in a placeholder. */
-  private Value ofField(TypeSymbol.FieldSymbol field, Code use) {
+  private Value ofField(TypeSymbol.FieldSymbol field, TypedExpression use) {
     String name = field.owner().qualifiedName() + "." + field.declaration().name();
     Optional<String> prefix =
         field
@@ -177,7 +178,7 @@ public final class WrittenValues {
         .orElseGet(() -> source(name, use));
   }
 
-  private Value ofOwnCall(Expression.Call call, MethodSymbol method, Code code) {
+  private Value ofOwnCall(Expression.Call call, MethodSymbol method, TypedExpression code) {
     List<Statement.Return> exits =
         TreeWalk.find(Statement.Return.class, method.declaration()).toList();
     String holder = call.scope().map(scope -> holders.of(code.part(scope))).orElse("");
@@ -189,7 +190,7 @@ public final class WrittenValues {
           exits
               .get(0)
               .value()
-              .map(value -> of(new Code(value, method.owner())))
+              .map(value -> of(new TypedExpression(value, method.owner())))
               .orElseGet(Value::unknown);
       if (!result.hasPart(Value.Unknown.class) && !(result instanceof Value.OneOf)) {
         return result;
@@ -199,9 +200,9 @@ public final class WrittenValues {
         .orElseGet(() -> resultOf(holder + method.owner().qualifiedName(), call, code));
   }
 
-  private Value ofLibraryCall(Expression.Call call, Code code) {
-    List<Code> arguments = call.arguments().stream().map(code::part).toList();
-    Optional<Code> receiver = call.scope().map(code::part);
+  private Value ofLibraryCall(Expression.Call call, TypedExpression code) {
+    List<TypedExpression> arguments = call.arguments().stream().map(code::part).toList();
+    Optional<TypedExpression> receiver = call.scope().map(code::part);
     if (arguments.isEmpty() && SAME_AS_RECEIVER.contains(call.name())) {
       return receiver.map(this::of).orElseGet(Value::unknown);
     } else if (!arguments.isEmpty() && SAME_AS_ARGUMENT.contains(call.name())) {
@@ -227,7 +228,7 @@ public final class WrittenValues {
                         any ->
                             Words.of(call.name()).stream()
                                 .anyMatch(word -> word.startsWith("topic")))
-                    .flatMap(Code::type)
+                    .flatMap(TypedExpression::type)
                     .map(JavaType::name)
                     .filter(
                         type -> !type.startsWith("java.") && !type.startsWith("org.apache.kafka."))
@@ -235,7 +236,7 @@ public final class WrittenValues {
         .orElseGet(Value::unknown);
   }
 
-  private Value formatted(Code template, List<Code> arguments) {
+  private Value formatted(TypedExpression template, List<TypedExpression> arguments) {
     return of(template)
         .text()
         .map(text -> text.split("%[sd]", -1))
@@ -255,7 +256,7 @@ public final class WrittenValues {
   }
 
   /** Reads {@code get(key)} and {@code getOrDefault(key, fallback)} under any of their names. */
-  private Optional<Value> lookup(Expression.Call call, Code code) {
+  private Optional<Value> lookup(Expression.Call call, TypedExpression code) {
     List<Expression> arguments =
         call.arguments().stream()
             .filter(each -> !(each instanceof Expression.ClassLiteral))
@@ -285,13 +286,13 @@ public final class WrittenValues {
     return value;
   }
 
-  private Value withDefault(Value value, Code fallback) {
+  private Value withDefault(Value value, TypedExpression fallback) {
     return ExternalValues.withDefault(AbstractValue.of(value), AbstractValue.of(of(fallback)))
         .asValue();
   }
 
   /** Generic code that names a topic after a class reads and writes those of the same classes. */
-  private Value resultOf(String owner, Expression.Call call, Code code) {
+  private Value resultOf(String owner, Expression.Call call, TypedExpression code) {
     List<Value> arguments =
         call.arguments().stream()
             .map(code::part)
@@ -303,7 +304,7 @@ public final class WrittenValues {
         : source(owner + "." + call.name() + arguments.stream().map(Value::display).toList(), code);
   }
 
-  private static Value source(String name, Code use) {
+  private static Value source(String name, TypedExpression use) {
     return new Value.External(name, Optional.empty(), List.of(use.expression().site()));
   }
 }

@@ -1,6 +1,5 @@
-package dev.eoslint.analyzer.dialect.evident;
+package dev.eoslint.analyzer.engine.query;
 
-import dev.eoslint.analyzer.engine.query.LocalDeclarations;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
@@ -11,23 +10,23 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** An expression and the type that it stands in, with what declarations tell of it. */
-record Code(Expression expression, TypeSymbol in) {
+public record TypedExpression(Expression expression, TypeSymbol in) {
   /** Broken code can declare a variable with itself. */
   private static final int MOST_STEPS = 30;
 
-  Code part(Expression other) {
-    return new Code(other, in);
+  public TypedExpression part(Expression other) {
+    return new TypedExpression(other, in);
   }
 
   /** Returns the local variable or parameter that it names. */
-  Optional<Variable> local() {
+  public Optional<Variable> local() {
     return expression instanceof Expression.Name name
         ? new LocalDeclarations().of(name, in)
         : Optional.empty();
   }
 
   /** Returns the field of the project that it names. */
-  Optional<TypeSymbol.FieldSymbol> field() {
+  public Optional<TypeSymbol.FieldSymbol> field() {
     return field(0);
   }
 
@@ -42,7 +41,7 @@ record Code(Expression expression, TypeSymbol in) {
   }
 
   /** Returns the method of the project that it calls. */
-  Optional<MethodSymbol> callee() {
+  public Optional<MethodSymbol> callee() {
     return expression instanceof Expression.Call call
         ? calleeOn(receiverOf(call, 0), call)
         : Optional.empty();
@@ -70,7 +69,7 @@ record Code(Expression expression, TypeSymbol in) {
   }
 
   /** Returns its declared type, or the type that it names. */
-  Optional<JavaType> type() {
+  public Optional<JavaType> type() {
     return type(0);
   }
 
