@@ -22,6 +22,7 @@ import java.util.Set;
  */
 final class Guards {
   private final ScenarioRunner runner;
+  private final Map<BranchChoices, Site> rejections = new HashMap<>();
   private final Map<BranchChoices, Map<Step, Guard>> byRoute = new HashMap<>();
 
   /**
@@ -100,14 +101,22 @@ final class Guards {
         : store.substring(0, Math.max(0, store.indexOf(':')));
   }
 
+  /**
+   * Returns the write whose row makes a redelivery throw at a lookup, so that it never gets to the
+   * sends of the first run.
+   */
+  Optional<Site> rejectionOn(BranchChoices route) {
+    byRoute.computeIfAbsent(route, this::guardsOn);
+    return Optional.ofNullable(rejections.get(route));
+  }
+
   private Map<Step, Guard> guardsOn(BranchChoices route) {
     Scenario alone = runner.alone(route);
     Run first = runner.run(alone);
     Durable end = first.snapshots().get(first.snapshots().size() - 1).state();
-    List<RunEvent> again =
-        runner
-            .run(alone.after(new Durable(Durable.EMPTY.committed(), end.stored(), end.rows())))
-            .events();
+    Run second =
+        runner.run(alone.after(new Durable(Durable.EMPTY.committed(), end.stored(), end.rows())));
+    List<RunEvent> again = second.events();
     Set<Step> repeated = History.counts(again, 1).keySet();
     Map<Step, Guard> found = new HashMap<>();
     again.stream()
@@ -119,6 +128,16 @@ final class Guards {
                     .filter(step -> !repeated.contains(step))
                     .forEach(
                         step -> found.put(step, new Guard(check.site(), markOf(check, first)))));
+    if (second.shows(Run.Trait.LISTENER_THREW)
+        && !first.shows(Run.Trait.LISTENER_THREW)
+        && found.keySet().stream().anyMatch(step -> step.action() instanceof Step.Send)) {
+      again.stream()
+          .filter(History.is(RunEvent.Kind.FOUND))
+          .reduce((earlier, later) -> later)
+          .filter(lookup -> lookup.step() != null && !lookup.step().isWork())
+          .map(RunEvent::other)
+          .ifPresent(write -> rejections.put(route, write));
+    }
     return found;
   }
 

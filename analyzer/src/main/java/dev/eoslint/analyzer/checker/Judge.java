@@ -53,6 +53,7 @@ final class Judge {
   private final Set<Site> skipsMalformed = new TreeSet<>();
   private final Set<Step> standIns = new HashSet<>();
   private final Set<Site> holding = new TreeSet<>();
+  private final Set<Site> rejecting = new TreeSet<>();
   private final Map<String, Run.Insert> inserts = new TreeMap<>();
   private final List<BranchChoices> routes = new ArrayList<>();
   private boolean commits;
@@ -90,7 +91,8 @@ final class Judge {
         retries,
         skipsMalformed,
         standIns,
-        holding);
+        holding,
+        rejecting);
   }
 
   boolean withinBudget() {
@@ -124,6 +126,9 @@ final class Judge {
             .forEach(refusal -> doubts.putIfAbsent(refusal.site(), Run.Doubt.PART_REFUSED));
       }
     }
+    if (runner.consumes() && run.events().stream().anyMatch(Judge::isWrite)) {
+      guards.rejectionOn(scenario.route()).ifPresent(rejecting::add);
+    }
     run.inserts().forEach((store, insert) -> inserts.merge(store, insert, Run.Insert::or));
     for (RunEvent event : run.events()) {
       Step step = event.step();
@@ -137,6 +142,12 @@ final class Judge {
             .ifPresent(guard -> guarded.put(step, guard.check()));
       }
     }
+  }
+
+  private static boolean isWrite(RunEvent event) {
+    return event.kind() == RunEvent.Kind.DONE
+        && event.step() != null
+        && event.step().action() instanceof Step.Access;
   }
 
   void judge(Scenario scenario, Run run) {

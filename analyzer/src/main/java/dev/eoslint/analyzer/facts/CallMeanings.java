@@ -24,6 +24,7 @@ public final class CallMeanings {
   private final Map<Place, String> databases = new HashMap<>();
   private final Set<Place> undeclaredKeys = new LinkedHashSet<>();
   private final Set<Place> untracedKeys = new LinkedHashSet<>();
+  private final Set<Site> partlyChanged = new LinkedHashSet<>();
   private final Map<Place, UncheckedInsert> uncheckedInserts = new HashMap<>();
   private final Set<Place> unplaced = new HashSet<>();
   private final Set<Site> managed = new HashSet<>();
@@ -90,6 +91,16 @@ public final class CallMeanings {
   /** Says that the key of {@code insert} has a value of unknown origin. */
   public void doubtsKey(Place insert) {
     untracedKeys.add(insert);
+  }
+
+  /** Says that a retry may find the next rows of the query at this place. */
+  public void leavesRowsOf(Site query) {
+    partlyChanged.add(query);
+  }
+
+  /** Returns whether a retry may find the next rows of the query at this place. */
+  public boolean hasRowsLeft(Site query) {
+    return partlyChanged.contains(query);
   }
 
   public void insertsUnchecked(Place place, UncheckedInsert insert) {

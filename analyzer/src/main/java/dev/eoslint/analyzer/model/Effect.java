@@ -163,6 +163,11 @@ public record Effect(
     /** A duplicate check whose code is not followed may stop a retry. */
     UNKNOWN_GUARD,
     /** The write fails unless its row exists, and nothing shows that it does. */
-    UNKNOWN_ROW
+    UNKNOWN_ROW,
+    /**
+     * It overwrites under a key that an earlier write of the same run has made, or that no record
+     * has to give.
+     */
+    GIVEN_KEY
   }
 }

@@ -28,6 +28,8 @@ public record EvidentTransaction(
     SWITCHED_OFF,
     /** Its method is private, and nothing calls it. */
     UNCALLED,
+    /** It was not reached, and its code holds no call but those of the producer. */
+    ONLY_SENDS,
     UNREACHED
   }
 

@@ -55,7 +55,8 @@ public record TransactionalEffects(RepeatedEffects wording) {
           UNKNOWN_ID,
           UNKNOWN_CONTENT,
           UNKNOWN_CODE,
-          UNKNOWN_ROW ->
+          UNKNOWN_ROW,
+          GIVEN_KEY ->
           problem;
     };
   }
@@ -171,7 +172,7 @@ public record TransactionalEffects(RepeatedEffects wording) {
   private static Optional<String> assumption(Basis basis) {
     return Optional.ofNullable(
         switch (basis) {
-          case CODE, SCHEMA_WITHOUT_KEY, UNKNOWN_ROW -> null;
+          case CODE, SCHEMA_WITHOUT_KEY, UNKNOWN_ROW, GIVEN_KEY -> null;
           case UNKNOWN_SCHEMA ->
               "This assumes that no unique key stops a second row: the sources declare none.";
           case UNKNOWN_ID ->

@@ -25,6 +25,7 @@ final class Scalars {
     boolean numbers = Operands.isNumber(left) && Operands.isNumber(right);
     return switch (call.method()) {
       case "equals" -> operands == 2 ? equal(call, left, right) : null;
+      case "equalsIgnoreCase" -> operands == 2 ? equalIgnoringCase(call, left, right) : null;
       case "isNull" -> receiver == null ? Operands.operate(call, "==", left, Val.NULL) : null;
       case "nonNull" ->
           receiver == null ? Operands.not(Operands.operate(call, "==", left, Val.NULL)) : null;
@@ -63,6 +64,14 @@ final class Scalars {
     return status instanceof Num code
         ? Val.of(code.value() >= lowest && code.value() <= highest)
         : null;
+  }
+
+  private static Val equalIgnoringCase(LibraryCall call, Val left, Val right) {
+    return left instanceof Literal one
+            && one.value() instanceof String text
+            && right instanceof Literal other
+        ? Val.of(other.value() instanceof String another && text.equalsIgnoreCase(another))
+        : equal(call, left, right);
   }
 
   private static Val equal(LibraryCall call, Val left, Val right) {

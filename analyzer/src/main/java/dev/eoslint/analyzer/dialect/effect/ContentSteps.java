@@ -61,6 +61,8 @@ record ContentSteps(CallObjects objects, Draft draft) {
                     uses(FieldUses.Use.COMPARED, first);
                   });
       case KEY_EXPIRES, MAY_DEDUPLICATE -> draft.mark(Draft.Mark.KEY_EXPIRES);
+      case EXPIRES ->
+          first.filter(this::isCacheable).ifPresent(any -> draft.mark(Draft.Mark.EXPIRES));
       case KEY_LASTS_IF ->
           first
               .flatMap(AbstractValue::text)
@@ -81,6 +83,14 @@ record ContentSteps(CallObjects objects, Draft draft) {
       case NAMED -> first.ifPresent(draft::name);
       default -> throw new IllegalStateException("No step of a content: " + step.kind());
     }
+  }
+
+  /**
+   * Returns whether a value is data. A constant or a time marks a record, and a duplicate check
+   * needs its key.
+   */
+  private boolean isCacheable(AbstractValue value) {
+    return value.text().isEmpty() && !(value.asValue() instanceof Value.Random);
   }
 
   /** Jdbi and R2DBC count parameters from 0, and a draft counts from 1 as JDBC does. */

@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.dialect.effect.call.OperationName;
 import dev.eoslint.analyzer.dialect.effect.call.StoreAccess;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Receiver;
 import dev.eoslint.analyzer.dialect.effect.catalogue.RowStep;
+import dev.eoslint.analyzer.dialect.effect.guard.Positional;
 import dev.eoslint.analyzer.dialect.effect.http.HttpRequests;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteJudge;
@@ -39,6 +40,7 @@ record EffectSteps(
           store.looksUp(
               step.operands().isEmpty() ? invocation.arguments() : objects.arguments(step));
       case READS -> store.happens(WriteDescription.read());
+      case BY_POSITION -> outcome.returns(Positional.label(outcome.result(), invocation));
       case REPEATS -> store.happens(WriteDescription.set());
       case OVERWRITES ->
           store.happens(

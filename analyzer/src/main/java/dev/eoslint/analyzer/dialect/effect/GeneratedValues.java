@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.effect;
 
 import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
+import dev.eoslint.analyzer.dialect.effect.origin.Chance;
 import dev.eoslint.analyzer.dialect.effect.origin.Label;
 import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
@@ -35,6 +36,13 @@ record GeneratedValues() implements CallObserver, FlowTracker {
   @Override
   public List<FlowTracker> trackers() {
     return List.of(this);
+  }
+
+  @Override
+  public void observe(Invocation call) {
+    if (handlesRecord(call.frame())) {
+      Chance.observe(call);
+    }
   }
 
   @Override

@@ -110,6 +110,10 @@ record StoreWrites(Invocation call, Draft draft) {
           ? WriteDescription.set()
           : WriteDescription.unknown(Basis.SEEMS_REPEATABLE);
     }
+    if (draft.has(Draft.Mark.EXPIRES) && key.isUntraced() && !key.changesOnRetry()) {
+      // Under another key, a retry would only leave a spare entry until it expires.
+      return WriteDescription.set();
+    }
     return draft.isPartlyUnseen() && !key.changesOnRetry()
         ? WriteDescription.unknown(Basis.CODE)
         : under(WriteOperation.UPSERT, key);

@@ -134,8 +134,7 @@ public final class EvidentDialect implements Dialect {
                           .filter(own)
                           .isPresent());
       mayRun = interpreter::mayRun;
-      // Code that knows its producer only by an interface of the project is no entry
-      // point.
+      // Code that knows its producer only by an interface of the project is no entry point.
       interpreter.runRemaining(
           runs.stream()
               .map(run -> run.span().method())
@@ -185,6 +184,8 @@ public final class EvidentDialect implements Dialect {
         return EvidentTransaction.Reach.RUN;
       } else if (!mayRun.test(method)) {
         return EvidentTransaction.Reach.SWITCHED_OFF;
+      } else if (span.onlyUsesTemplate()) {
+        return EvidentTransaction.Reach.ONLY_SENDS;
       }
       return method.declaration().isPrivateHelper() && UncalledMethods.isOne(method)
           ? EvidentTransaction.Reach.UNCALLED

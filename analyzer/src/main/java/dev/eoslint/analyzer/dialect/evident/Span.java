@@ -29,6 +29,25 @@ record Span(
     return new ProducerSyntax(method.owner());
   }
 
+  /**
+   * Returns whether it is the callback of a template, and calls nothing but the operations that it
+   * gets.
+   */
+  boolean onlyUsesTemplate() {
+    return call.arguments().stream()
+        .anyMatch(
+            argument ->
+                argument instanceof Expression.Lambda callback
+                    && callback.parameters().size() == 1
+                    && TreeWalk.find(Expression.Call.class, callback.body())
+                        .allMatch(
+                            each ->
+                                each.scope()
+                                    .filter(
+                                        scope -> scope.isName(callback.parameters().get(0).name()))
+                                    .isPresent()));
+  }
+
   Stream<Expression.Call> sends() {
     return statements.stream()
         .flatMap(each -> TreeWalk.find(Expression.Call.class, each))

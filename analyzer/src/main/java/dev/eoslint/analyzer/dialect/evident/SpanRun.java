@@ -147,7 +147,8 @@ final class SpanRun implements EvidentScope.Transaction {
             span.call().site(),
             span.kind() == Span.Kind.BESIDE_SEND,
             leftOpen,
-            leftOpen && span.method().declaration().name().equals(span.call().name()),
+            (leftOpen || span.statements().isEmpty())
+                && span.method().declaration().name().equals(span.call().name()),
             execution < 0 ? unreached.get() : reach,
             span.statements().stream().map(Statement::site).toList(),
             span.sends()

@@ -51,6 +51,7 @@ final class OptionalQueryResults implements LibrarySemantics {
     Optional<AbstractValue> operator = invocation.isOn(OPTIONAL) ? function : Optional.empty();
     return switch (invocation.method()) {
       case "orElseThrow" -> {
+        function.ifPresent(supplier -> runIfEmpty(optional, supplier, invocation));
         QueryDecisions.note(invocation.site(), optional, true, invocation.state());
         yield Optional.of(OptionalSemantics.content(optional));
       }
@@ -73,6 +74,20 @@ final class OptionalQueryResults implements LibrarySemantics {
                       .withSources(branch(optional, true, test, invocation).sources()));
       default -> Optional.empty();
     };
+  }
+
+  /** Runs the supplier of an exception on a path of its own, which ends with the throw. */
+  private static void runIfEmpty(Opaque optional, AbstractValue supplier, Invocation invocation) {
+    State empty = Witnesses.forkUndecided(invocation.state());
+    QueryDecisions.note(invocation.site(), optional, false, empty);
+    invocation
+        .engine()
+        .run(
+            supplier,
+            List.of(),
+            empty,
+            invocation.frame().inScope(new Frame.PerhapsRun()),
+            Timing.IN_PLACE);
   }
 
   private static AbstractValue mapped(

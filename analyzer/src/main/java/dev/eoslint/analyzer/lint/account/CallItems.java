@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.model.PassGrounds;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.SettingsEntry;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -39,13 +40,20 @@ record CallItems(MainFindings findings, Objections objections) {
       return Stream.of(Items.EFFECTS.failed(site, repeats));
     }
     Optional<Objections.Objection> objection = objections.to(effect);
-    if (effect.grounds().isPresent()
-        && objection.filter(Objections.Objection::onlyLoss).isPresent()) {
+    if (effect.basis() == Effect.Basis.GIVEN_KEY
+        && objection.filter(each -> !each.onlyLoss()).isEmpty()) {
       return Stream.of(
           Items.EFFECTS.notApplicable(
               site,
-              "A repeat of '%s' leaves the same state. Its gap is about a loss, which no main check covers."
+              "'%s' only overwrites, under a key that an earlier write or the caller decides."
                   .formatted(effect.call())));
+    } else if (objection.filter(Objections.Objection::onlyLoss).isPresent()
+        && passed(effect, site).isPresent()) {
+      return Stream.of(
+          Items.EFFECTS.notApplicable(
+              site,
+              passed(effect, site).orElseThrow().reason()
+                  + " Its gap is about a loss, which no main check covers."));
     }
     return Stream.of(
         passed(effect, site)
@@ -54,7 +62,7 @@ record CallItems(MainFindings findings, Objections objections) {
             .or(
                 () ->
                     objection
-                        .filter(each -> !each.onlyLoss() || passed(effect, site).isPresent())
+                        .filter(each -> !each.onlyLoss())
                         .map(each -> disputed(effect, site, each)))
             .orElseGet(() -> withoutGrounds(effect, site)));
   }
@@ -107,8 +115,11 @@ record CallItems(MainFindings findings, Objections objections) {
               effect.grounds().get(),
               "A repeat of '%s' leaves the same state.".formatted(effect.call())));
     }
+    // A retry that a check stops never gets to a unique key.
     return effect.evidence().stream()
         .filter(guard -> holds(guard, effect))
+        .sorted(
+            Comparator.comparing(guard -> guard.kind() != IdempotencyEvidence.Kind.DUPLICATE_CHECK))
         .flatMap(
             guard ->
                 guard.grounds().stream()
@@ -128,7 +139,10 @@ record CallItems(MainFindings findings, Objections objections) {
         && !effect.failsOnRetry()
         && !(guard.kind() == IdempotencyEvidence.Kind.REJECTING_INSERT
             && objections.doubtRepeatOf(guard.site()))
-        && (!needsSearch || objections.haveTried(effect));
+        && (!needsSearch
+            || (objections.haveTried(effect)
+                && effect.evidence().stream()
+                    .noneMatch(each -> each.kind() == IdempotencyEvidence.Kind.UNCONFIRMED_CHECK)));
   }
 
   private static Optional<CheckedItem> declared(Effect effect, Site site) {
@@ -159,7 +173,7 @@ record CallItems(MainFindings findings, Objections objections) {
                 () ->
                     switch (effect.repetition()) {
                       case SAME_END_STATE ->
-                          "'%s' is not seen to write under the same key in a retry."
+                          "'%s' is not seen to write the same data under the same key in a retry."
                               .formatted(effect.call());
                       case ADDS_ANOTHER_EFFECT ->
                           "No abort undoes '%s', and %s.".formatted(effect.call(), effect.reason());

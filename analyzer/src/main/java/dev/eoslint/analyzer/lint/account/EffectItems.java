@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.EntityChange;
 import dev.eoslint.analyzer.model.EvidentFacts;
 import dev.eoslint.analyzer.model.EvidentTransaction;
+import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.PassGrounds;
 import dev.eoslint.analyzer.model.SenderEffect;
@@ -66,6 +67,7 @@ final class EffectItems {
             rolledBack.stream()
                 .map(SenderEffect::effect)
                 .map(write -> CallItems.ofRolledBack(CallItems.inOwnCode(write), write.call())),
+            rejectedRetries(),
             byBegin.entrySet().stream().flatMap(each -> of(each.getKey(), each.getValue())),
             unread.beside(
                 Stream.of(
@@ -110,6 +112,14 @@ final class EffectItems {
                 "Outside Kafka, this transaction changes nothing that a retry could repeat."));
   }
 
+  /** Returns an item for each write that makes its own retry throw. */
+  private Stream<CheckedItem> rejectedRetries() {
+    return application.flows().stream()
+        .flatMap(flow -> flow.grounds().gaps().stream())
+        .filter(gap -> gap.kind() == Grounds.GapKind.REJECTED_RETRY)
+        .map(gap -> Items.EFFECTS.notChecked(gap.site(), gap.reason(), gap.remedy()));
+  }
+
   private static CheckedItem ofSwitchedOff(SwitchedOffCall call) {
     if (call.mayBeSelected()) {
       return Items.EFFECTS.notChecked(
@@ -130,6 +140,8 @@ final class EffectItems {
       case UNCALLED ->
           Items.EFFECTS.setAside(
               site, "This transaction does not run, since nothing calls its private method.");
+      case ONLY_SENDS ->
+          Items.EFFECTS.notApplicable(site, "This transaction holds nothing but sends.");
       case RUN, UNREACHED ->
           Items.EFFECTS.notChecked(
               site,

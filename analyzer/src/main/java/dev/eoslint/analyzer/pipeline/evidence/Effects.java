@@ -70,6 +70,24 @@ public record Effects(FlowCode code, Search search, FlowFacts flows) {
                         && !search.defeatsGuard(each));
   }
 
+  /**
+   * Returns the evidence that a simulated retry stops at a check. The simulation has only one row
+   * for each query.
+   */
+  private IdempotencyEvidence stopsAt(Site check, Effect effect) {
+    IdempotencyEvidence found =
+        new IdempotencyEvidence(
+            check,
+            "what is stored with a finished record keeps it from running again",
+            true,
+            check.equals(effect.site()) && effect.failsOnRetry()
+                ? IdempotencyEvidence.Kind.REJECTING_INSERT
+                : IdempotencyEvidence.Kind.OTHER);
+    return code.trace().meanings().hasRowsLeft(check)
+        ? found
+        : found.giving(PassGrounds.OfCall.DUPLICATE_CHECK);
+  }
+
   private void add(Effect effect, Event event, FlowFact flow) {
     if (effect.repetition() != Effect.Repetition.SAME_END_STATE
         && effect.evidence().stream().noneMatch(IdempotencyEvidence::accepted)) {
@@ -81,19 +99,7 @@ public record Effects(FlowCode code, Search search, FlowFacts flows) {
                       .noneMatch(
                           rejected -> rejected.kind() == IdempotencyEvidence.Kind.DUPLICATE_CHECK))
           .filter(check -> !isRepeatedOnAnotherBranch(event))
-          .ifPresent(
-              check ->
-                  flows.guards(
-                      effect.site(),
-                      effect.path(),
-                      new IdempotencyEvidence(
-                              check,
-                              "what is stored with a finished record keeps it from running again",
-                              true,
-                              check.equals(effect.site()) && effect.failsOnRetry()
-                                  ? IdempotencyEvidence.Kind.REJECTING_INSERT
-                                  : IdempotencyEvidence.Kind.OTHER)
-                          .giving(PassGrounds.OfCall.DUPLICATE_CHECK)));
+          .ifPresent(check -> flows.guards(effect.site(), effect.path(), stopsAt(check, effect)));
     }
 
     afterOffsets(event)

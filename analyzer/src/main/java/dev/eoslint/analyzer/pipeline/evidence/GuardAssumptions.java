@@ -82,6 +82,7 @@ record GuardAssumptions(FlowCode code, Effect effect, Event event) {
   /** A sender has no record to take a key from, and stored offsets are keyed by the partition. */
   private Stream<Grounds> untracedKeys() {
     if (code.onlyProduces()
+        || isSkippedByCheck()
         || code.loop().flatMap(PollLoop::consumer).filter(it -> it.keepsPositions()).isPresent()) {
       return Stream.empty();
     }
@@ -102,6 +103,18 @@ record GuardAssumptions(FlowCode code, Effect effect, Event event) {
                     code.trace().handling().retriesCopies()
                         ? "Fill the key with an id from the event."
                         : "Fill the key from the record: an event id, or topic-partition-offset."));
+  }
+
+  /**
+   * Returns whether a proven check keeps a retry from the write, so that its own key is not needed.
+   */
+  private boolean isSkippedByCheck() {
+    return guards().stream()
+        .anyMatch(
+            guard ->
+                guard.kind() == IdempotencyEvidence.Kind.DUPLICATE_CHECK
+                    && guard.grounds().isPresent()
+                    && !guard.site().equals(effect.site()));
   }
 
   private Stream<Grounds> uniqueKeys(List<Step.Check> checks) {

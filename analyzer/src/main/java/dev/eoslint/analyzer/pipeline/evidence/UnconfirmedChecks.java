@@ -1,10 +1,12 @@
 package dev.eoslint.analyzer.pipeline.evidence;
 
 import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.dialect.effect.guard.UnitOfWork;
 import dev.eoslint.analyzer.facts.CallMeanings;
 import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.facts.FlowFacts;
 import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.FailureDomain;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.pipeline.program.Accesses;
 import dev.eoslint.analyzer.pipeline.program.FlowCode;
@@ -26,7 +28,8 @@ record UnconfirmedChecks(FlowCode code, Search search) {
                     .filter(
                         check ->
                             !search.skipsRedelivery(event)
-                                && !(isClaim(check) && search.reaches(event)))
+                                && !(isClaim(check) && search.reaches(event))
+                                && !isCoveredUnreached(event, check))
                     .ifPresent(
                         check ->
                             flows.guards(
@@ -44,6 +47,33 @@ record UnconfirmedChecks(FlowCode code, Search search) {
                         && each.domain().isPresent())
         ? guards.stream().findFirst()
         : Optional.empty();
+  }
+
+  /**
+   * Returns whether the search has not got to a write, but has seen its check stop a redelivery at
+   * a mark of the same database transaction. A claim is its own mark.
+   */
+  private boolean isCoveredUnreached(Event write, IdempotencyEvidence check) {
+    Optional<UnitOfWork> transaction = UnitOfWork.around(write.frame());
+    return !search.reaches(write)
+        && transaction.isPresent()
+        && isRelational(write)
+        && code.has(
+            mark ->
+                mark.what() instanceof Event.Judged
+                    && isRelational(mark)
+                    && UnitOfWork.around(mark.frame()).equals(transaction)
+                    && (search.guardOf(mark).equals(Optional.of(check.site()))
+                        || (mark.site().equals(check.site())
+                            && isClaim(check)
+                            && search.reaches(mark)))
+                    && search.violationsOf(mark).allMatch(each -> each.cause().loses()));
+  }
+
+  private static boolean isRelational(Event write) {
+    return Accesses.effectOf(write)
+        .filter(effect -> effect.kind().domain() == FailureDomain.RELATIONAL_DATABASE)
+        .isPresent();
   }
 
   /** A call such as {@code setIfAbsent} changes its own answer. */

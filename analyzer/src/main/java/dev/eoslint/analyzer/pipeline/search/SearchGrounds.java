@@ -110,8 +110,33 @@ public record SearchGrounds(FlowCode code, Search search, HazardGrounds hazards)
                         "This pipeline has more paths than eoslint tries, so some failures were not checked.",
                         "Review its failure paths yourself."));
     return Grounds.all(
-        Stream.of(ofSteps, doubts, bounds, malformed, callbacks, checkpoints, stores)
+        Stream.of(
+                ofSteps,
+                doubts,
+                rejectedRetries(),
+                bounds,
+                malformed,
+                callbacks,
+                checkpoints,
+                stores)
             .flatMap(each -> each));
+  }
+
+  /**
+   * Returns a gap for each write that outlasts an abort, and keeps the retry from sending what the
+   * abort has discarded.
+   */
+  private Stream<Grounds> rejectedRetries() {
+    return search.pipeline().filter(any -> code.isTransactional()).stream()
+        .flatMap(part -> part.result().rejecting().stream())
+        .map(
+            write ->
+                Grounds.open(
+                    Grounds.GapKind.REJECTED_RETRY,
+                    Doubt.LOSS,
+                    write,
+                    "If the Kafka transaction aborts after this write has committed, the retry may find it and throw, so that its sends never commit.",
+                    "If the record has been applied already, skip the write and send all the same."));
   }
 
   /**

@@ -231,6 +231,8 @@ public final class Draft {
     /** Its receiver soon forgets the key, unless it is also told that the key lasts. */
     KEY_EXPIRES,
     KEY_LASTS,
+    /** It writes an entry that expires. */
+    EXPIRES,
     /** It waits to write under a key whose origin is not known. */
     UNTRACED_KEY,
     /** The content by which a repetition is recognized is new in each attempt. */

@@ -85,12 +85,13 @@ public final class EffectReporter implements CallObserver {
 
   private Supplier<Effect> verdict(
       EffectKind kind, String call, WriteDescription write, Invocation invocation) {
+    Assurances assurances = assurances(kind, invocation);
     Judgement judged =
         WriteJudge.judge(
             placement.consumes()
                 ? write
                 : write.keyedBy(new CallerValues(invocation.frame()), invocation.site()),
-            assurances(kind, invocation));
+            assurances);
     reported.add(invocation.site());
     if (judged.untraced()) {
       StoreLog.doubtsKey(invocation);
@@ -103,6 +104,14 @@ public final class EffectReporter implements CallObserver {
         };
     Supplier<List<IdempotencyEvidence>> guards =
         needsGuard ? ledger.evidence(kind.domain(), invocation) : List::of;
+    boolean declared =
+        assurances.declared()
+            || invocation.type().map(JavaType::name).filter(catalogue::isDeclared).isPresent();
+    Optional<RetryInput> input =
+        judged
+            .grounds()
+            .filter(any -> placement.consumes() && !declared)
+            .map(any -> RetryInput.of(kind, invocation));
     Site site = invocation.site();
     List<CallStep> path = invocation.frame().path();
     Optional<String> declarable =
@@ -131,7 +140,7 @@ public final class EffectReporter implements CallObserver {
           withdrawn ? Basis.CODE : judged.basis(),
           declarable,
           WriteJudge.failsOnRetry(site, repetition, evidence),
-          judged.grounds());
+          judged.grounds().filter(any -> input.filter(data -> data.mayDiffer(ledger)).isEmpty()));
     };
   }
 

@@ -109,6 +109,7 @@ public record RowStep(Kind kind, List<Operand> operands, String text) {
     TESTS(Subject.CONTENT),
     MAY_DEDUPLICATE(Subject.CONTENT),
     KEY_EXPIRES(Subject.CONTENT),
+    EXPIRES(Subject.CONTENT),
     KEY_LASTS_IF(Subject.CONTENT),
     UPSERTS(Subject.CONTENT),
     UNSURE(Subject.CONTENT),
@@ -125,6 +126,7 @@ public record RowStep(Kind kind, List<Operand> operands, String text) {
 
     READS(Subject.EFFECT, /* acts= */ true),
     INERT(Subject.EFFECT),
+    BY_POSITION(Subject.EFFECT),
     REPEATS(Subject.EFFECT, /* acts= */ true),
     OVERWRITES(Subject.EFFECT, /* acts= */ true),
     PUTS(Subject.EFFECT, /* acts= */ true),

@@ -84,13 +84,12 @@ public record Check(
    */
   boolean selectsBy(String name) {
     // A bare name such as findPendingJobs stands for a query that is written elsewhere.
-    boolean hidesCriteria =
-        condition.strip().chars().allMatch(Character::isJavaIdentifierPart)
-            && !condition.contains("By");
+    boolean finder = condition.strip().chars().allMatch(Character::isJavaIdentifierPart);
+    boolean hidesCriteria = finder && !condition.contains("By");
     String words = Words.joined(condition);
     String field = Store.normalised(name.startsWith("is") ? name.substring(2) : name);
     return kind == Kind.STATE_LOOKUP
-        && (hidesCriteria || words.contains(field) || IdempotencyNames.isStatus(name));
+        && (hidesCriteria || words.contains(field) || (!finder && IdempotencyNames.isStatus(name)));
   }
 
   boolean readsSameRowAs(Check other) {

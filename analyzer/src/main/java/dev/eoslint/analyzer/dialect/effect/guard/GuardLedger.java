@@ -1,5 +1,7 @@
 package dev.eoslint.analyzer.dialect.effect.guard;
 
+import dev.eoslint.analyzer.dialect.effect.origin.Origin;
+import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.State;
@@ -63,6 +65,16 @@ public final class GuardLedger {
   private final Map<Place, Frame> frames = new HashMap<>();
   private final Set<Store> written = new HashSet<>();
   private final Set<Store> commanded = new HashSet<>();
+
+  /** The checks of which no argument is seen to come from the record. */
+  private final Set<Place> untraced = new HashSet<>();
+
+  /** The queries in whose answers, or in copies of them, some path has changed a collection. */
+  private final Set<Site> changedAnswers = new HashSet<>();
+
+  /** The queries by status whose rows the code takes out of them, but maybe not all. */
+  private final Set<Site> partlyChanged = new HashSet<>();
+
   private final Releases releases = new Releases();
   private final SkippedMarks skippedMarks = new SkippedMarks();
   private final Set<Guard> taken = new HashSet<>();
@@ -102,6 +114,25 @@ public final class GuardLedger {
   void addCheck(Check check, Invocation call) {
     frames.putIfAbsent(new Place(check.site(), check.path()), call.frame());
     releases.addCheck(check, call);
+    if ((check.kind() == Check.Kind.STATE_LOOKUP || !call.arguments().isEmpty())
+        && !ValueOrigins.ofAll(call.arguments(), call.state()).parts().contains(Origin.RECORD)) {
+      untraced.add(new Place(check.site(), check.path()));
+    }
+  }
+
+  /** Records that the code changes a collection in what {@code query} has found. */
+  public void addChangedCollection(Check query) {
+    changedAnswers.add(query.site());
+  }
+
+  /** Returns whether some path changes a collection in what {@code query} has found. */
+  public boolean hasChangedCollectionIn(Check query) {
+    return changedAnswers.contains(query.site());
+  }
+
+  /** Records that a retry may find the next rows of {@code query}. */
+  void addPartlyChanged(Check query) {
+    partlyChanged.add(query.site());
   }
 
   /** Records a command to a collaborator without source, which only its own lookups can see. */
@@ -258,7 +289,9 @@ public final class GuardLedger {
    * an inbox shows nothing, and a claim that the successful path deletes again may be a lock.
    */
   private boolean isProven(Check check) {
-    if (check.store().domain().isEmpty()) {
+    if (isUntraced(check) || partlyChanged.contains(check.site())) {
+      return false;
+    } else if (check.store().domain().isEmpty()) {
       return check.kind() == Check.Kind.CLAIM;
     }
     return switch (check.kind()) {
@@ -267,6 +300,7 @@ public final class GuardLedger {
               .noneMatch(entry -> entry.followsSuccess && entry.write.kind() == Write.Kind.DELETE);
       case LOOKUP, STATE_LOOKUP ->
           writesAfter(check).stream()
+                  .filter(entry -> !createsRowOf(check, entry))
                   .map(entry -> entry.write.kind() == Write.Kind.DELETE)
                   .distinct()
                   .count()
@@ -274,6 +308,36 @@ public final class GuardLedger {
       case UNTRACKED -> true;
       case UNSEEN_LOOKUP -> false;
     };
+  }
+
+  /**
+   * Returns whether a write only inserts a row that the query of a tested field has missed, as
+   * get-or-create does.
+   */
+  private static boolean createsRowOf(Check field, Entry entry) {
+    return field.column().isPresent()
+        && entry.write.column().isEmpty()
+        && entry.guards.stream()
+            .anyMatch(
+                guard ->
+                    guard.check().column().isEmpty()
+                        && guard.check().site().equals(field.site())
+                        && !guard.found().orElse(true));
+  }
+
+  private boolean isUntraced(Check check) {
+    return (check.kind() == Check.Kind.LOOKUP || check.kind() == Check.Kind.STATE_LOOKUP)
+        && untraced.contains(new Place(check.site(), check.path()));
+  }
+
+  /**
+   * Returns whether the processing uses up what a query has found, as with a list of free rows, so
+   * that a retry finds others.
+   */
+  public boolean findsOthersInRetry(Check query) {
+    return query.kind() == Check.Kind.STATE_LOOKUP
+        && (isUntraced(query) || partlyChanged.contains(query.site()))
+        && !writesAfter(query).isEmpty();
   }
 
   private boolean canSkip(Check check, List<Guard> guards, Site effect, Frame atEffect) {

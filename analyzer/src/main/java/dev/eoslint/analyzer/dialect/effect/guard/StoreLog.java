@@ -78,6 +78,18 @@ public final class StoreLog implements CallObserver {
     tell(CallMeanings::doubtsKey, insert);
   }
 
+  /** Says that the code takes only some rows out of {@code query}, so that a retry finds others. */
+  public static void leavesRowsOf(Check query, Invocation write) {
+    write
+        .engine()
+        .semantics(StoreLog.class)
+        .forEach(
+            log -> {
+              log.ledger.addPartlyChanged(query);
+              log.facts.trace().meanings().leavesRowsOf(query.site());
+            });
+  }
+
   static void insertsUnchecked(CallMeanings.UncheckedInsert how, Invocation insert) {
     tell((meanings, place) -> meanings.insertsUnchecked(place, how), insert);
   }

@@ -150,8 +150,17 @@ public record WriteDescription(
                         : key)
             .toList(),
         guards,
-        basis,
+        overwritesUnderOpenKey(given, call) ? Basis.GIVEN_KEY : basis,
         secondRun);
+  }
+
+  private boolean overwritesUnderOpenKey(CallerValues given, Site call) {
+    return operation == WriteOperation.UPSERT
+        && basis == Basis.CODE
+        && rewritten.isEmpty()
+        && !keys.isEmpty()
+        && keys.stream().allMatch(key -> isOpen(key.origins()))
+        && !given.areKeyOf(call);
   }
 
   private static boolean isOpen(ValueOrigins key) {

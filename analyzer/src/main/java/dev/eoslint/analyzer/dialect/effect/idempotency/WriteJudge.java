@@ -56,7 +56,9 @@ public final class WriteJudge {
       return judge(WriteDescription.unknown(Basis.SEEMS_REPEATABLE).guardedBy(alone.evidence()));
     }
     boolean warns =
-        adds || (alone.basis() != Basis.CODE && alone.basis() != Basis.SEEMS_REPEATABLE);
+        adds
+            || (!Set.of(Basis.CODE, Basis.SEEMS_REPEATABLE, Basis.GIVEN_KEY)
+                .contains(alone.basis()));
     return warns && given.inbox()
         ? judge(
             WriteDescription.like(alone.repetition(), alone.reason(), Basis.UNKNOWN_GUARD)

@@ -177,9 +177,14 @@ public record ValueOrigins(Set<Origin> parts, String cause) {
   private static ValueOrigins ofSources(Set<Integer> sources, State state) {
     return sources.isEmpty()
         ? of(Origin.UNKNOWN)
-        : union(
-            sources.stream()
-                .map(source -> of(isStored(source, state) ? Origin.STORED : Origin.RECORD)));
+        : union(sources.stream().map(source -> of(originOf(source, state))));
+  }
+
+  private static Origin originOf(int source, State state) {
+    if (GeneratedId.labels(source, state)) {
+      return Origin.UNKNOWN;
+    }
+    return isStored(source, state) ? Origin.STORED : Origin.RECORD;
   }
 
   private static boolean isStored(int source, State state) {

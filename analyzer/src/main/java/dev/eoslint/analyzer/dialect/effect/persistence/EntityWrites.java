@@ -16,6 +16,7 @@ import dev.eoslint.analyzer.dialect.effect.idempotency.SecondRun;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteJudge;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteOperation;
+import dev.eoslint.analyzer.dialect.effect.origin.GeneratedId;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.AbstractValue.Opaque;
 import dev.eoslint.analyzer.engine.query.CallStack;
@@ -227,13 +228,23 @@ public final class EntityWrites implements ThirdPartySemantics {
             () -> updates ? WriteDescription.unknown(Basis.CODE) : written.describe());
     if (write.operation() == WriteOperation.UNKNOWN
         && write.basis() == Basis.CODE
-        && loaded.isOnlyOverwritten(entity, invocation.state())) {
+        && (loaded.isOnlyOverwritten(entity, invocation)
+            || written
+                .sourceOfId()
+                .filter(row -> loaded.isOnlyCopied(row, entity, invocation))
+                .isPresent())) {
       write = WriteDescription.set();
     }
     if (modified.isEmpty()
-        && isCalculatedFromRow(entity, store, invocation)
+        && (isCalculatedFromRow(entity, store, invocation)
+            || loaded.mayDifferInRetry(entity, invocation))
         && WriteJudge.judge(write).repetition() == Effect.Repetition.SAME_END_STATE) {
       write = WriteDescription.unknown(Basis.CODE);
+    }
+    if (tracked
+        && GeneratedId.isIn(entity, invocation.state())
+        && WriteJudge.judge(write).grounds().isPresent()) {
+      write = write.basedOn(Basis.GIVEN_KEY);
     }
     AbstractValue returned =
         happens(modified.isPresent() ? target.asUpdate() : target, write, result, invocation);

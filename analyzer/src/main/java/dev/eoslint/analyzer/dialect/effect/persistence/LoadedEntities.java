@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.dialect.effect.guard.UnitOfWork;
 import dev.eoslint.analyzer.dialect.effect.guard.Write;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
+import dev.eoslint.analyzer.dialect.effect.origin.Chance;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.AbstractValue.Opaque;
 import dev.eoslint.analyzer.engine.domain.Frame;
@@ -24,6 +25,7 @@ import dev.eoslint.analyzer.engine.typestate.PathFact;
 import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.HashSet;
 import java.util.List;
@@ -39,11 +41,22 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
 
   private static final Set<String> ARITHMETIC =
       Set.of("add", "subtract", "multiply", "divide", "addExact", "subtractExact");
+  private static final Set<String> EQUALITY = Set.of("equals", "equalsIgnoreCase");
   private static final Set<String> NUMBERS =
       Set.of("java.math.BigDecimal", "java.math.BigInteger", "java.lang.Math");
 
   /** A read-modify-write of a field that the database has yet to see. */
   private record Modified(Check column) implements PathFact {}
+
+  /** The row of a query, which the code has taken out of the persistence context. */
+  private record Detached(Check query) implements PathFact {}
+
+  /** A query as one entry point makes it. */
+  private record Query(Site site, Optional<MethodSymbol> entryPoint) {
+    Query(Check row, Invocation later) {
+      this(row.site(), later.frame().entered().stream().findFirst());
+    }
+  }
 
   private final EntityMappings mappings;
   private final EffectReporter reporter;
@@ -54,9 +67,10 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
    * The queries of whose rows some path computes a field from its old value, or changes what they
    * select by. A fact of the path would not do, since a replayed call summary lacks it.
    */
-  private final Set<Site> recomputed = new HashSet<>();
+  private final Set<Query> recomputed = new HashSet<>();
 
   private final DetachedEntities detached = new DetachedEntities();
+  private final KeptValues kept = new KeptValues();
   private final CascadedChildren children;
   private final EmbeddedLists lists;
 
@@ -76,6 +90,11 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
   @Override
   public void observe(Invocation invocation) {
     detached.given(invocation);
+    if (invocation.method().equals("detach") && invocation.typeName().endsWith(".EntityManager")) {
+      query(invocation.argumentOrOpaque(0), invocation.state())
+          .ifPresent(row -> invocation.state().addFact(new Detached(row)));
+    }
+    kept.observe(invocation);
     children.observe(invocation);
     lists.observe(invocation).forEach(list -> invocation.state().addFact(new Modified(list)));
   }
@@ -92,7 +111,7 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
 
   @Override
   public Optional<AbstractValue> call(Invocation invocation) {
-    return invocation.method().equals("equals") && invocation.arguments().size() == 1
+    return EQUALITY.contains(invocation.method()) && invocation.arguments().size() == 1
         ? invocation
             .receiver()
             .flatMap(left -> compared(left, invocation.arguments().get(0), invocation.state()))
@@ -162,7 +181,19 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
   @Override
   public void fieldWritten(Invocation assignment) {
     column(assignment.receiver().orElseThrow(), assignment.method(), assignment.state())
-        .ifPresent(column -> written(column, assignment));
+        .ifPresentOrElse(column -> written(column, assignment), () -> copyWritten(assignment));
+  }
+
+  /**
+   * Notes that an object which was mapped from a row gets a value that comes from that row too. Its
+   * columns are not told apart.
+   */
+  private void copyWritten(Invocation assignment) {
+    State state = assignment.state();
+    List<Check> operands = Checks.among(Sources.ofAll(assignment.arguments(), state), state);
+    Checks.among(assignment.receiver().orElseThrow().sources(), state).stream()
+        .filter(operands::contains)
+        .forEach(row -> recomputed.add(new Query(row, assignment)));
   }
 
   private void written(Check column, Invocation assignment) {
@@ -174,10 +205,16 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
       StoreLog.writes(Write.of(column.store(), Write.Kind.COLUMN), atCaller(assignment));
       callbacks.attach(assignment.type(), EntityCallbacks.Change.SAVE, assignment);
     }
+
     boolean repeatable =
-        !accumulates && !dependsOnItself(column, assignment) && !leavesItsQuery(column, assignment);
+        !accumulates
+            && !isCalculatedElsewhere(column, assignment.state())
+            && !Chance.isOn(assignment.state())
+            && !Chance.isIn(assignment.arguments().get(0), assignment.state())
+            && !dependsOnItself(column, assignment)
+            && !leavesItsQuery(column, assignment);
     if (!repeatable) {
-      recomputed.add(column.site());
+      recomputed.add(new Query(column, assignment));
     }
     if (!accumulates && isDirtyChecked(assignment)) {
       StoreLog.changesEntity(repeatable, atCaller(assignment));
@@ -200,22 +237,44 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
   }
 
   /**
-   * Returns whether a query by status has loaded the row, and may find another after this write.
+   * Returns whether a query by status has loaded the row, and may find another after this write. If
+   * the code leaves other rows behind, it also notes that the query stops no retry.
    */
   private boolean leavesItsQuery(Check column, Invocation assignment) {
     Write write =
         new Write(column.store(), Write.Kind.COLUMN, column.column(), Optional.empty(), Set.of());
-    return query(assignment.receiver().orElseThrow(), assignment.state())
-        .filter(
-            row ->
-                row.kind() == Check.Kind.LOOKUP
-                    || (row.kind() == Check.Kind.STATE_LOOKUP && !write.affects(row)))
-        .isEmpty();
+    Check row = query(assignment.receiver().orElseThrow(), assignment.state()).orElseThrow();
+    if (row.kind() != Check.Kind.STATE_LOOKUP || !write.affects(row)) {
+      return row.kind() != Check.Kind.LOOKUP && row.kind() != Check.Kind.STATE_LOOKUP;
+    }
+    Optional<SelectedRows> selected = SelectedRows.of(row, assignment);
+    if (selected.filter(rows -> !rows.areAllChangedBy(assignment)).isPresent()) {
+      StoreLog.leavesRowsOf(row, assignment);
+    }
+    return selected.filter(rows -> rows.areSkippedAfter(assignment)).isEmpty();
   }
 
-  private static boolean dependsOnItself(Check column, Invocation assignment) {
+  /**
+   * Returns whether this path has calculated the same column in another object, from which the
+   * value may be copied.
+   */
+  private static boolean isCalculatedElsewhere(Check column, State state) {
+    return Stream.concat(
+            state.allStatuses(Modified.class).stream().map(Modified::column),
+            Computed.accumulated(state))
+        .anyMatch(
+            other -> other.column().equals(column.column()) && other.store().mayBe(column.store()));
+  }
+
+  /**
+   * Returns whether a field gets a value that comes from itself. A collection is judged by what is
+   * done to it.
+   */
+  private boolean dependsOnItself(Check column, Invocation assignment) {
     State state = assignment.state();
-    return Checks.among(Sources.of(assignment.arguments().get(0), state), state).contains(column)
+    return column.kind() != Check.Kind.UNTRACKED
+        && Checks.among(Sources.of(assignment.arguments().get(0), state), state).contains(column)
+        && !kept.isUnchangedIn(assignment.arguments().get(0), column, state)
         && !IdempotencyNames.isBookkeeping(column.column().orElseThrow());
   }
 
@@ -276,7 +335,38 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
                                 read.store().is(store)
                                     && read.column().equals(Optional.of(field.getKey()))
                                     && accumulates(read, field.getValue(), save)));
-    return Stream.concat(modified.stream(), copied).findFirst().map(LoadedEntities::describe);
+    return Stream.of(modified.stream(), copied, accumulatedInCopy(entity, store, state))
+        .flatMap(columns -> columns)
+        .findFirst()
+        .map(LoadedEntities::describe);
+  }
+
+  /**
+   * Returns the amounts that a new entity gets from a domain object, in which the code has changed
+   * them.
+   */
+  private static Stream<Check> accumulatedInCopy(AbstractValue entity, Store store, State state) {
+    return Computed.accumulated(state)
+        .filter(amount -> amount.store().is(store))
+        .filter(
+            amount ->
+                state.objects(entity, Instance.class).stream()
+                    .flatMap(copy -> copy.fields().values().stream())
+                    .anyMatch(value -> Computed.readsIn(value, state).contains(amount)));
+  }
+
+  /**
+   * Returns whether a retry may give a field of a loaded entity another value, or load another row.
+   */
+  boolean mayDifferInRetry(AbstractValue entity, Invocation save) {
+    return query(entity, save.state())
+        .filter(
+            row ->
+                recomputed.contains(new Query(row, save))
+                    || Checks.made(save.state()).stream()
+                        .anyMatch(
+                            read -> read.site().equals(row.site()) && lists.mayChangeAgain(read)))
+        .isPresent();
   }
 
   /** Returns whether the assignments to {@code entity} were already recorded one by one. */
@@ -289,19 +379,32 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
    * the query selects by a status that changes, if a field depends on its old value, or if a
    * collection was touched.
    */
-  boolean isOnlyOverwritten(AbstractValue entity, State state) {
+  boolean isOnlyOverwritten(AbstractValue entity, Invocation save) {
+    State state = save.state();
     return entity.references().isEmpty()
         && query(entity, state)
             .filter(row -> row.kind() == Check.Kind.LOOKUP || row.kind() == Check.Kind.STATE_LOOKUP)
-            .filter(row -> !recomputed.contains(row.site()))
+            .filter(row -> !recomputed.contains(new Query(row, save)))
             .filter(
                 row ->
                     Checks.made(state).stream()
                         .noneMatch(
                             read ->
                                 read.kind() == Check.Kind.UNTRACKED
-                                    && read.site().equals(row.site())))
+                                    && read.site().equals(row.site())
+                                    && !lists.isSameInRetry(read)))
             .isPresent();
+  }
+
+  /**
+   * Returns whether a new object holds the fields of a row, of which none is calculated from its
+   * old value and no collection has changed.
+   */
+  boolean isOnlyCopied(Check row, AbstractValue copy, Invocation save) {
+    return !recomputed.contains(new Query(row, save))
+        && !reporter.ledger().hasChangedCollectionIn(row)
+        && Computed.operandsOf(List.of(copy), save.state())
+            .allMatch(read -> read.column().filter(IdempotencyNames::isBookkeeping).isPresent());
   }
 
   private static WriteDescription describe(Check column) {
@@ -346,12 +449,16 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
         .filter(query -> type.get().symbol().filter(mappings::isEntity).isPresent());
   }
 
-  private static boolean isDirtyChecked(Invocation assignment) {
+  private boolean isDirtyChecked(Invocation assignment) {
     return assignment
             .type()
             .flatMap(JavaType::symbol)
             .flatMap(entity -> entity.declaration().annotation("Entity"))
             .isPresent()
-        && UnitOfWork.around(assignment.frame()).isPresent();
+        && UnitOfWork.around(assignment.frame()).isPresent()
+        && query(assignment.receiver().orElseThrow(), assignment.state())
+            .filter(
+                row -> assignment.state().allStatuses(Detached.class).contains(new Detached(row)))
+            .isEmpty();
   }
 }

@@ -168,10 +168,10 @@ record SpringDataQueries(EffectReporter reporter) {
             .map(text -> new StatementShape(text).condition())
             .orElse("");
     String call = repository.name() + "." + invocation.method();
-    return Checks.resultOf(
-        Check.lookup(invocation.method() + " " + condition, call, storeOf(repository), invocation),
-        typed,
-        invocation);
+    Check query =
+        Check.lookup(invocation.method() + " " + condition, call, storeOf(repository), invocation);
+    method.ifPresent(finder -> SelectedRows.note(query, finder, invocation));
+    return Checks.resultOf(query, typed, invocation);
   }
 
   private static Optional<Annotation> annotation(MethodSymbol method, String simpleName) {

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.effect.persistence;
 
+import dev.eoslint.analyzer.dialect.effect.call.CallObjects;
 import dev.eoslint.analyzer.dialect.effect.call.StoreClient;
 import dev.eoslint.analyzer.dialect.effect.call.StoreSetup;
 import dev.eoslint.analyzer.dialect.effect.guard.Check;
@@ -10,9 +11,11 @@ import dev.eoslint.analyzer.dialect.effect.guard.Store;
 import dev.eoslint.analyzer.dialect.effect.idempotency.SecondRun;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteOperation;
+import dev.eoslint.analyzer.dialect.effect.origin.GeneratedId;
 import dev.eoslint.analyzer.dialect.effect.origin.Origin;
 import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.State;
@@ -31,6 +34,11 @@ import java.util.stream.Stream;
 
 /** An entity that a call saves, and what saving it again would do. */
 final class WrittenEntity {
+
+  /** Marks an object that this run has saved. No field of Java has such a name. */
+  private static final String SAVED = "saved before";
+
+  private static final String SAVED_OUTSIDE_TRY = "saved outside a try";
 
   private final AbstractValue entity;
   private final Optional<TypeSymbol> type;
@@ -67,9 +75,26 @@ final class WrittenEntity {
   }
 
   WriteDescription describe() {
+    if (!persists && isSavedBefore()) {
+      // Whether a retry makes a second row is judged at the first save.
+      return WriteDescription.set().basedOn(Basis.GIVEN_KEY);
+    }
     return byIdentifier()
         .guardedBy(Replacements.evidence(table(), invocation.state()))
         .meeting(mapping.client().conflict(otherKey(), invocation));
+  }
+
+  /**
+   * Returns whether this run has saved the object. A handler may run before a save in its {@code
+   * try}.
+   */
+  private boolean isSavedBefore() {
+    String marker = invocation.frame().handlesException() ? SAVED_OUTSIDE_TRY : SAVED;
+    return isCreatedHere()
+        && !mapping.persistable()
+        && instances.stream()
+            .allMatch(
+                each -> each.fields().getOrDefault(marker, AbstractValue.opaque()).isKnown(true));
   }
 
   private WriteDescription byIdentifier() {
@@ -88,23 +113,48 @@ final class WrittenEntity {
     };
   }
 
+  /**
+   * Returns the lookup by key in the same table from whose row a new object has its id, so that
+   * saving it updates that row.
+   */
+  Optional<Check> sourceOfId() {
+    List<AbstractValue> ids = identifiers().toList();
+    return isCreatedHere() && !alwaysInserts() && ids.size() == 1
+        ? Checks.among(ids.get(0).sources(), invocation.state()).stream()
+            .reduce((earlier, later) -> later)
+            .filter(read -> read.kind() == Check.Kind.LOOKUP && read.store().is(table()))
+            .filter(
+                read -> read.column().isEmpty() || read.column().equals(mapping.identifierField()))
+        : Optional.empty();
+  }
+
   List<String> keyFields() {
     return Stream.concat(
             mapping.identifierField().stream(), mapping.uniqueKeys().stream().flatMap(List::stream))
         .toList();
   }
 
-  /** Replaces a null id, so that code which requires the id after the save stays reachable. */
+  /** Notes the save, and replaces a null id, so that code which requires the id stays reachable. */
   void assignIdentifier() {
     Optional<Instance> saved = invocation.state().object(entity, Instance.class);
     if (saved.isPresent()) {
       Map<String, AbstractValue> fields = new LinkedHashMap<>(saved.get().fields());
       mapping
           .identifierField()
-          .ifPresent(
+          .filter(
               id ->
-                  fields.computeIfPresent(
-                      id, (name, old) -> isUnset(old) ? AbstractValue.opaque() : old));
+                  fields.containsKey(id)
+                      ? isUnset(fields.get(id))
+                      : mapping.identifier() == EntityMapping.Identifier.GENERATED
+                          && saved.get().isCreated())
+          .ifPresent(id -> fields.put(id, GeneratedId.create(invocation.state())));
+      fields.put(SAVED, CallObjects.constant("true"));
+      if (Syntax.methodAround(invocation.site(), invocation.frame()).stream()
+          .flatMap(method -> Syntax.handlersAround(invocation.site(), method))
+          .findAny()
+          .isEmpty()) {
+        fields.put(SAVED_OUTSIDE_TRY, CallObjects.constant("true"));
+      }
       update(saved.get(), fields, invocation.state());
     }
   }
@@ -205,6 +255,7 @@ final class WrittenEntity {
     }
     keys.removeIf(this::changes);
     return !keys.isEmpty()
+        && !isSavedBefore()
         && keys.stream().allMatch(key -> key.stream().anyMatch(this::isUntraced));
   }
 
