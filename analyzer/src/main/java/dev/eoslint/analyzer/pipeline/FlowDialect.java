@@ -62,7 +62,9 @@ public final class FlowDialect implements Dialect {
     Commands commands = new Commands(defaults, facts);
     CommandEffects effects = new CommandEffects(commands);
     UnseenCalls unseen = new UnseenCalls(defaults);
-    UnreadCalls unread = new UnreadCalls(facts, unseen, commands, new IdleCode(harmless.get()));
+    UnreadCalls unread =
+        new UnreadCalls(
+            facts, unseen, commands, new IdleCode(harmless.get()).allowingReads(catalogue.get()));
     FlowSemantics semantics =
         new FlowSemantics(
             facts,
@@ -74,7 +76,8 @@ public final class FlowDialect implements Dialect {
     RetryProxies retries = new RetryProxies(facts);
     facts.flows().adviseWith(retries);
     Attachments attachments =
-        new Attachments(module.project(), facts, annotations.get(), harmless.get());
+        new Attachments(
+            module.project(), facts, annotations.get(), harmless.get(), catalogue.get());
     return new DialectSession() {
       @Override
       public List<LibrarySemantics> semantics() {

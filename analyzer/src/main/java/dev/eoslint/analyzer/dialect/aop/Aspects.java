@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.aop;
 
 import dev.eoslint.analyzer.dialect.effect.call.IdleCode;
+import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
@@ -19,8 +20,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds the aspects, interceptors and advisors in the sources that do more than observe. */
-public record Aspects(JavaProject project, IdleCode idleCode) {
-
+public record Aspects(JavaProject project, IdleCode idleCode, Catalogue catalogue) {
   static final Set<String> ADVICE =
       Set.of("Around", "Before", "After", "AfterReturning", "AfterThrowing");
 
@@ -80,7 +80,7 @@ public record Aspects(JavaProject project, IdleCode idleCode) {
   }
 
   private boolean works(MethodSymbol advice) {
-    return !idleCode.isIdle(advice);
+    return !idleCode.allowingReads(catalogue).isIdle(advice);
   }
 
   /** Returns whether {@code advice} does no work and, if it is around a call, makes it once. */

@@ -95,7 +95,8 @@ public final class EffectDialect implements Dialect {
     MapperFiles files = new MapperFiles(project);
     EntityMappings mappings = new EntityMappings(catalogue, keys);
     EntityCallbacks callbacks =
-        new EntityCallbacks(project, module.facts(), new IdleCode(harmless.get()));
+        new EntityCallbacks(
+            project, module.facts(), new IdleCode(harmless.get()).allowingReads(catalogue));
     LoadedEntities loaded = new LoadedEntities(mappings, reporter, callbacks);
     InterfaceClients clients = new InterfaceClients(catalogue, reporter, interceptors);
     MapperStatements statements = new MapperStatements(catalogue, executions, files);

@@ -5,12 +5,15 @@ import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotations;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
 import dev.eoslint.analyzer.dialect.spring.delivery.ProxyAnnotations;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.FrameworkModel;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.ThirdPartySemantics;
 import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.source.Deferred;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
@@ -41,16 +44,96 @@ final class EventSemantics implements ThirdPartySemantics, FrameworkModel {
 
   private static final String AGGREGATE = "org.springframework.data.domain.AbstractAggregateRoot";
   private static final Set<String> REGISTERING = Set.of("registerEvent", "andEvent");
+  private static final String MODULE_LISTENER = "ApplicationModuleListener";
   private static final String REGISTERED = "registered domain events";
 
   private final SpringBeans beans;
   private final Deferred<List<Subscription>> subscriptions =
       new Deferred<>(this::findSubscriptions);
 
-  private record Subscription(MethodSymbol method, String eventType) {}
+  private final FactCollector facts;
 
-  EventSemantics(SpringBeans beans) {
+  /** When a listener gets its event. */
+  private enum Phase {
+    AT_ONCE,
+    AT_COMMIT,
+    /** After a rollback too, which is not followed. */
+    AT_END,
+    /** Only after a rollback, or in a transaction of Spring Modulith. */
+    NOT_FOLLOWED
+  }
+
+  private record Subscription(MethodSymbol method, String eventType, Phase phase) {
+    boolean isDelivered(Frame publisher) {
+      return phase == Phase.AT_ONCE
+          || (phase != Phase.NOT_FOLLOWED
+              && ProxyAnnotations.reachesTransactionalListeners(publisher));
+    }
+  }
+
+  EventSemantics(SpringBeans beans, FactCollector facts) {
     this.beans = beans;
+    this.facts = facts;
+  }
+
+  @Override
+  public void observe(Invocation call) {
+    if (call.method().equals("publishEvent")
+        && call.type()
+            .flatMap(JavaType::symbol)
+            .filter(own -> !own.methods(call.method(), 1).isEmpty())
+            .isEmpty()
+        && mayHaveUnseenListeners(call)) {
+      facts
+          .flows()
+          .running()
+          .ifPresent(
+              flow ->
+                  flow.noteUnseenWork(
+                      Grounds.open(
+                          Grounds.GapKind.ANALYSIS_LIMIT,
+                          Grounds.Doubt.LOSS_AND_DUPLICATE,
+                          call.site(),
+                          "Not all listeners of this event are followed.",
+                          "Call what handles it directly.")));
+    }
+  }
+
+  /**
+   * Returns whether the type of an event is not known, or one of its listeners is not followed from
+   * here.
+   */
+  private boolean mayHaveUnseenListeners(Invocation publish) {
+    AbstractValue event = publish.argumentOrOpaque(0);
+    Set<String> types = typesOf(event, publish.state());
+    // The library that declares an event can also have @Async listeners for it.
+    return (event.references().isEmpty() && event.typeIfOpaque().isEmpty())
+        || (event.typeIfOpaque().filter(it -> it.symbol().isEmpty()).isPresent()
+            && beans.mentions("EnableAsync"))
+        || subscriptions.get().stream()
+            .filter(each -> each.phase() == Phase.AT_END || !each.isDelivered(publish.frame()))
+            .anyMatch(each -> types.contains(each.eventType()) || mayReceive(each, event));
+  }
+
+  /** Returns whether a listener takes any event, or a subtype of what is known of this one. */
+  private static boolean mayReceive(Subscription listener, AbstractValue event) {
+    return listener.method().parameterTypes().findAny().isEmpty()
+        || listener
+            .method()
+            .parameterTypes()
+            .anyMatch(
+                type ->
+                    type.symbol().isEmpty()
+                        || event
+                            .typeIfOpaque()
+                            .filter(
+                                known ->
+                                    known.symbol().isEmpty()
+                                        || type.symbol()
+                                            .orElseThrow()
+                                            .superTypeNames()
+                                            .contains(known.name()))
+                            .isPresent());
   }
 
   @Override
@@ -115,12 +198,8 @@ final class EventSemantics implements ThirdPartySemantics, FrameworkModel {
   private void publish(AbstractValue event, Invocation call) {
     Set<String> types = typesOf(event, call.state());
     subscriptions.get().stream()
-        .filter(subscription -> types.contains(subscription.eventType()))
+        .filter(each -> types.contains(each.eventType()) && each.isDelivered(call.frame()))
         .map(Subscription::method)
-        .filter(
-            method ->
-                ProxyAnnotations.reachesTransactionalListeners(call.frame())
-                    || MergedAnnotations.on(method, MethodProxies.EVENT_LISTENER).isEmpty())
         .distinct()
         .forEach(method -> deliver(method, event, call));
   }
@@ -147,32 +226,51 @@ final class EventSemantics implements ThirdPartySemantics, FrameworkModel {
   private List<Subscription> findSubscriptions() {
     List<Subscription> found = new ArrayList<>();
     for (TypeSymbol type :
-        Stream.of("EventListener", "TransactionalEventListener")
+        Stream.of("EventListener", "TransactionalEventListener", MODULE_LISTENER)
             .flatMap(word -> beans.typesMentioning(word).stream())
             .distinct()
             .toList()) {
       for (MethodSymbol method : MergedAnnotations.methodsOf(type)) {
-        Stream.concat(
-                MergedAnnotations.on(method, ANNOTATION).stream(),
-                MergedAnnotations.on(method, MethodProxies.EVENT_LISTENER).stream()
-                    .filter(
-                        listener ->
-                            !ProxyAnnotations.constant(listener, "phase").equals("AFTER_ROLLBACK")))
-            .forEach(
-                annotation ->
-                    found.addAll(subscriptions(method, annotation.elements("value", "classes"))));
+        found.addAll(subscriptionsOf(method));
       }
     }
     for (TypeSymbol type : beans.components("ApplicationListener")) {
       type.methods("onApplicationEvent", 1).stream()
           .findFirst()
-          .ifPresent(method -> found.addAll(subscriptions(method, List.of())));
+          .ifPresent(method -> found.addAll(subscriptions(method, List.of(), Phase.AT_ONCE)));
     }
     return found;
   }
 
+  private static List<Subscription> subscriptionsOf(MethodSymbol method) {
+    if (method.declaration().hasAnnotation(MODULE_LISTENER)) {
+      return subscriptions(method, List.of(), Phase.NOT_FOLLOWED);
+    }
+    Stream<Subscription> transactional =
+        MergedAnnotations.on(method, MethodProxies.EVENT_LISTENER).stream()
+            .flatMap(
+                listener ->
+                    subscriptions(
+                        method,
+                        listener.elements("value", "classes"),
+                        switch (ProxyAnnotations.constant(listener, "phase")) {
+                          case "AFTER_ROLLBACK" -> Phase.NOT_FOLLOWED;
+                          case "AFTER_COMPLETION" -> Phase.AT_END;
+                          default -> Phase.AT_COMMIT;
+                        })
+                        .stream());
+    return Stream.concat(
+            transactional,
+            MergedAnnotations.on(method, ANNOTATION).stream()
+                .flatMap(
+                    listener ->
+                        subscriptions(method, listener.elements("value", "classes"), Phase.AT_ONCE)
+                            .stream()))
+        .toList();
+  }
+
   private static List<Subscription> subscriptions(
-      MethodSymbol method, List<AnnotationValue> classes) {
+      MethodSymbol method, List<AnnotationValue> classes, Phase phase) {
     Stream<JavaType> types =
         classes.isEmpty()
             ? method.parameterTypes()
@@ -182,6 +280,6 @@ final class EventSemantics implements ThirdPartySemantics, FrameworkModel {
                         value.expression() instanceof Expression.ClassLiteral literal
                             ? Stream.of(value.scope().resolve(literal.type()))
                             : Stream.empty());
-    return types.map(type -> new Subscription(method, type.name())).toList();
+    return types.map(type -> new Subscription(method, type.name(), phase)).toList();
   }
 }

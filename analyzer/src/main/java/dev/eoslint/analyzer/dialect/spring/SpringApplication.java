@@ -62,7 +62,7 @@ final class SpringApplication implements DialectSession {
     this.requirements = new TransactionRequirements(module, beans, producers);
     this.containers = new ContainersInCode(module, beans, boot, producers);
 
-    this.events = new EventSemantics(beans);
+    this.events = new EventSemantics(beans, module.facts());
     this.calls = new ListenerCalls(module.facts());
     this.listeners = new SpringListeners(module, beans, boot, producers, deliveries, calls);
   }

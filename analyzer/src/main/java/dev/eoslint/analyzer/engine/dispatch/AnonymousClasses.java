@@ -14,9 +14,9 @@ import java.util.stream.Stream;
  * }}, so that virtual dispatch can consider them. The index of subtypes lists only named classes,
  * so this searches the files that refer to the type.
  */
-record AnonymousClasses(JavaProject project) {
+public record AnonymousClasses(JavaProject project) {
 
-  Stream<TypeSymbol> extending(TypeSymbol type) {
+  public Stream<TypeSymbol> extending(TypeSymbol type) {
     return Stream.concat(Stream.of(type), project.subtypesOf(type))
         .flatMap(
             base ->

@@ -240,7 +240,9 @@ record Dispatch(Interpreter interpreter) {
             .filter(each -> !excludesEntryPoint(each, at))
             .toList();
     List<TypeSymbol> possible = fitting.isEmpty() ? running : fitting;
-    return watched ? new SwitchedOffBeans(interpreter).without(type, possible, call, at) : possible;
+    return watched || (possible.size() > 1 && !at.frame().isStartup())
+        ? new SwitchedOffBeans(interpreter).without(type, possible, call, at)
+        : possible;
   }
 
   /** Two beans under opposite conditions never exist together, so neither calls the other. */

@@ -53,7 +53,10 @@ record SwitchedOffBeans(Interpreter interpreter) {
             placeOf(type, call, at),
             type.displayName() + "." + call.name(),
             mayBeSelected && !areStubs(List.of(type)));
-    interpreter.semantics().switchedOff(off, at.state(), at.frame());
+    interpreter
+        .semantics()
+        .switchedOff(
+            off, interpreter.callTargets().choose(type, call, at.state()), at.state(), at.frame());
   }
 
   private Site placeOf(TypeSymbol type, EvaluatedCall call, ExecutionContext at) {

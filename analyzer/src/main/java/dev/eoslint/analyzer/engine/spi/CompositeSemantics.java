@@ -142,8 +142,9 @@ public final class CompositeSemantics implements LibrarySemantics {
   }
 
   @Override
-  public void switchedOff(SwitchedOffCall call, State state, Frame frame) {
-    parts.forEach(part -> part.switchedOff(call, state, frame));
+  public void switchedOff(
+      SwitchedOffCall call, Optional<MethodSymbol> method, State state, Frame frame) {
+    parts.forEach(part -> part.switchedOff(call, method, state, frame));
   }
 
   @Override

@@ -126,7 +126,8 @@ public interface LibrarySemantics {
   default void notFollowed(UnfollowedCall call) {}
 
   /** Says that a call leaves out an implementation whose bean the configuration does not select. */
-  default void switchedOff(SwitchedOffCall call, State state, Frame frame) {}
+  default void switchedOff(
+      SwitchedOffCall call, Optional<MethodSymbol> method, State state, Frame frame) {}
 
   /** Says that the budget or a fault has ended the execution of {@code root} early. */
   default void givenUp(MethodSymbol root) {}

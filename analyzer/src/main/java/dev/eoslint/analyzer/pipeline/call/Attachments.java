@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.dialect.aop.Callee.Mark;
 import dev.eoslint.analyzer.dialect.aop.ClientHandlers;
 import dev.eoslint.analyzer.dialect.aop.Weaver;
 import dev.eoslint.analyzer.dialect.effect.call.IdleCode;
+import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
 import dev.eoslint.analyzer.dialect.effect.catalogue.HarmlessLibraries;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.query.CallStack;
@@ -63,7 +64,8 @@ public final class Attachments implements CallObserver, FrameworkModel {
       JavaProject project,
       FactCollector facts,
       HarmlessLibraries annotations,
-      HarmlessLibraries libraries) {
+      HarmlessLibraries libraries,
+      Catalogue catalogue) {
     this.facts = facts;
     this.known = annotations;
     this.functions = new HandedCode(new IdleCode(libraries));
@@ -72,7 +74,7 @@ public final class Attachments implements CallObserver, FrameworkModel {
         new Deferred<>(
             () ->
                 Stream.concat(
-                        new Aspects(project, new IdleCode(libraries)).find().stream(),
+                        new Aspects(project, new IdleCode(libraries), catalogue).find().stream(),
                         new ClientHandlers(project).find().stream())
                     .toList());
   }

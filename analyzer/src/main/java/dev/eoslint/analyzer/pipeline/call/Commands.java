@@ -14,6 +14,9 @@ import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.pipeline.call.KnownCalls.OutwardCall;
 import dev.eoslint.analyzer.symbols.JavaType;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * Guesses which calls without source code in a Kafka transaction are commands, that is, change
@@ -66,7 +69,7 @@ public record Commands(CallDefaults defaults, FactCollector facts) {
     }
     Collaborator target = targetOf(call);
     boolean getsData = !Sources.ofAll(call.arguments(), call.state()).isEmpty();
-    if (staysInKafka(call, target)) {
+    if (staysInKafka(call, target) || onlyRunsFunction(call)) {
       return Role.HARMLESS;
     } else if (isHarmless(call, target, getsData && CallDefaults.isUnansweredQuery(outward))) {
       return getsData && outward.dropped() && mayChange(call, target)
@@ -177,6 +180,22 @@ public record Commands(CallDefaults defaults, FactCollector facts) {
     return !target.isExternal()
         && call.arguments().stream()
             .anyMatch(each -> call.state().object(each, HeapObject.Closure.class).isPresent());
+  }
+
+  /**
+   * Returns whether a static helper gets nothing but constants and a function, whose code is judged
+   * itself.
+   */
+  private static boolean onlyRunsFunction(UnfollowedCall call) {
+    Map<Boolean, List<AbstractValue>> functions =
+        call.arguments().stream()
+            .collect(
+                Collectors.partitioningBy(
+                    each -> call.state().object(each, HeapObject.Closure.class).isPresent()));
+    return isStatic(call)
+        && !functions.getOrDefault(true, List.of()).isEmpty()
+        && functions.getOrDefault(false, List.of()).stream()
+            .allMatch(each -> each.text().isPresent());
   }
 
   /** The name of a class that is not declared reads as a variable. */

@@ -129,9 +129,10 @@ public record FlowSemantics(
   }
 
   @Override
-  public void switchedOff(SwitchedOffCall call, State state, Frame frame) {
+  public void switchedOff(
+      SwitchedOffCall call, Optional<MethodSymbol> method, State state, Frame frame) {
     if (KafkaTransactions.surround(state, frame) && !frame.isIn(KafkaTransactions.Topology.class)) {
-      facts.see(call);
+      unread.addSwitchedOff(call, method);
     }
   }
 

@@ -10,12 +10,16 @@ import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.SynchronizedTransactions;
 import dev.eoslint.analyzer.facts.TransactionBoundary;
+import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.knowledge.names.Guess;
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Claim;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.SwitchedOffCall;
 import dev.eoslint.analyzer.model.UnreadCall;
 import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -91,6 +95,15 @@ public final class UnreadCalls {
     }
   }
 
+  /**
+   * Records a method that a transaction would call if its bean were selected. One that does no work
+   * needs no review.
+   */
+  void addSwitchedOff(SwitchedOffCall call, Optional<MethodSymbol> method) {
+    boolean matters = call.mayBeSelected() && method.filter(idleCode::isIdle).isEmpty();
+    facts.see(new SwitchedOffCall(call.site(), call.name(), matters));
+  }
+
   /** Records the calls whose transaction is only known once all pipelines have been analyzed. */
   public void finish() {
     facts.flows().all().stream()
@@ -142,16 +155,33 @@ public final class UnreadCalls {
                     what.risk() != Event.Risk.HOLDS_CLIENT && staysInProcess(call)));
   }
 
+  /**
+   * Returns whether it is an operator on a field of a metamodel, as in {@code payment.id.eq(id)}.
+   */
+  private static boolean buildsCriterion(UnfollowedCall call) {
+    return LibraryName.QUERYDSL_OPERATOR.matches(call.method())
+        && !Syntax.isDropped(call.site(), call.frame())
+        && Syntax.receiverAt(call.site(), call.frame())
+            .filter(Expression.Select.class::isInstance)
+            .isPresent();
+  }
+
   private boolean staysInProcess(UnfollowedCall call) {
     // What a stream or a client has written has a row of its own.
     if ((call.arguments().isEmpty() && Guess.RELEASING_METHOD.matches(call.method()))
-        || call.type().filter(type -> type.is("java.util.function.Predicate")).isPresent()) {
+        || call.type().filter(type -> type.is("java.util.function.Predicate")).isPresent()
+        || buildsCriterion(call)) {
+      return true;
+    } else if (call.type()
+        .flatMap(JavaType::symbol)
+        .filter(
+            type ->
+                call.arguments().stream().noneMatch(call.state()::isCode)
+                    && idleCode.isIdle(type, call.method()))
+        .isPresent()) {
       return true;
     } else if (call.reason() == UnfollowedCall.Reason.PAST_A_LIMIT) {
-      return call.type()
-          .flatMap(JavaType::symbol)
-          .filter(type -> idleCode.isIdle(type, call.method()))
-          .isPresent();
+      return false;
     } else if (commands.defaults().changesOwnObject(UnseenCalls.outward(call, true, false))) {
       return true;
     }

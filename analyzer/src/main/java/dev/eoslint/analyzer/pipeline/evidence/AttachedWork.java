@@ -28,7 +28,7 @@ public record AttachedWork(FlowCode code, FactCollector facts) {
     }
     List<Site> begins = beginsAround(event);
     if (!begins.isEmpty()
-        && !onlyFillsStatement(attached, event)
+        && !isArgumentOfEffect(attached, event)
         && BlindSpots.matters(attached, event, code)) {
       String reason = attached.work().get() + " may run in a transaction, and was not followed.";
       facts.see(
@@ -56,13 +56,19 @@ public record AttachedWork(FlowCode code, FactCollector facts) {
   }
 
   /**
-   * Returns whether the code is an argument of a write that is judged, such as a statement's
-   * setter.
+   * Returns whether the code is an argument of a call that has its own outcome, such as a
+   * statement's setter.
    */
-  private boolean onlyFillsStatement(Event.Attached attached, Event event) {
+  private boolean isArgumentOfEffect(Event.Attached attached, Event event) {
     return event.site().contains(attached.place())
         && code.has(
-            other -> other.what() instanceof Event.Judged && other.site().equals(event.site()));
+            other ->
+                other.site().equals(event.site())
+                    && (other.what() instanceof Event.Judged
+                        || other
+                            .as(Event.Unseen.class)
+                            .filter(call -> call.risk().isWork(true))
+                            .isPresent()));
   }
 
   private List<Site> beginsAround(Event event) {

@@ -1,11 +1,13 @@
 package dev.eoslint.analyzer.dialect.effect.call;
 
+import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
 import dev.eoslint.analyzer.dialect.effect.catalogue.HarmlessLibraries;
+import dev.eoslint.analyzer.engine.dispatch.AnonymousClasses;
 import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.query.Syntax;
+import dev.eoslint.analyzer.engine.query.TypedExpression;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
-import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -17,8 +19,37 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Shows from its syntax that code only observes, as advice for logs and metrics does. */
-public record IdleCode(HarmlessLibraries libraries) {
+/**
+ * Shows from its syntax that code does no work outside the process, as advice for logs and metrics
+ * does.
+ *
+ * @param queries the tables that tell which calls only read another system; empty if a read counts
+ *     as work
+ */
+public record IdleCode(HarmlessLibraries libraries, Optional<Catalogue> queries) {
+  private static final String GET_BEAN = "getBean";
+
+  /** An abort discards what these have sent. */
+  private static final Set<String> SENDERS =
+      Set.of(
+          "org.springframework.kafka.core.KafkaTemplate",
+          "org.springframework.kafka.core.KafkaOperations");
+
+  private static final Set<String> FUNCTIONS =
+      Set.of("java.util.function.Supplier", "java.lang.Runnable");
+
+  /** Creates a proof for which even a read is work, since its answer can decide what else runs. */
+  public IdleCode(HarmlessLibraries libraries) {
+    this(libraries, Optional.empty());
+  }
+
+  /**
+   * Returns the proof that code changes no other system, although it may read one and send to
+   * Kafka.
+   */
+  public IdleCode allowingReads(Catalogue catalogue) {
+    return new IdleCode(libraries, Optional.of(catalogue));
+  }
 
   /** Returns whether {@code method} and what it calls do no work outside the process. */
   public boolean isIdle(MethodSymbol method) {
@@ -35,46 +66,43 @@ public record IdleCode(HarmlessLibraries libraries) {
   /** Returns whether a lambda or method reference that is written in {@code in} does no work. */
   public boolean isIdleFunction(Expression function, MethodSymbol in) {
     Set<MethodSymbol> seen = new HashSet<>();
-    if (function instanceof Expression.MethodReference reference) {
-      Stream<JavaType> receivers =
-          reference.scope() instanceof Expression.TypeExpression written
-              ? typesOf(written.type().name(), in)
-              : receiversOf(reference, Optional.of(reference.scope()), in);
-      return reference.name().equals("new")
-          || receivers.allMatch(type -> isIdle(type, reference.name(), seen));
-    }
-    return Syntax.partsOf(function).stream()
-        .allMatch(part -> !(part instanceof Expression.Call call) || isIdle(call, in, seen));
+    return Syntax.partsOf(function).stream().allMatch(part -> isIdle(part, in.owner(), seen));
   }
 
   private boolean isIdle(MethodSymbol method, Set<MethodSymbol> seen) {
-    return !seen.add(method)
-        || (method.declaration().body().isPresent()
-            && CallStack.partsOf(method, Expression.Call.class)
-                .allMatch(call -> isIdle(call, method, seen)));
+    if (!seen.add(method)) {
+      return true;
+    } else if (method.declaration().body().isEmpty()) {
+      return areImplementationsIdle(method, seen);
+    }
+    return CallStack.partsOf(method, Expression.class)
+        .allMatch(part -> isIdle(part, method.owner(), seen));
   }
 
-  private boolean isIdle(Expression.Call call, MethodSymbol in, Set<MethodSymbol> seen) {
-    // A chain is judged by its first link, but this one can hand out any client.
-    return !call.name().equals("getBean")
-        && receiversOf(call, call.scope(), in).allMatch(type -> isIdle(type, call.name(), seen));
-  }
-
-  /** A chain of calls is judged by its first link. */
-  private static Stream<JavaType> receiversOf(
-      Expression call, Optional<Expression> scope, MethodSymbol in) {
-    return CallStack.isOnSelf(call)
-        ? Stream.iterate(
-                Optional.of(in.owner()),
-                Optional::isPresent,
-                type -> type.flatMap(TypeSymbol::outer))
-            .map(type -> JavaType.of(type.orElseThrow()))
-        : scope.flatMap(Expression::variableName).stream().flatMap(name -> typesOf(name, in));
+  private boolean isIdle(Expression code, TypeSymbol in, Set<MethodSymbol> seen) {
+    if (code instanceof Expression.MethodReference reference) {
+      return reference.name().equals("new")
+          || receiversOf(reference, Optional.of(reference.scope()), in)
+              .allMatch(type -> isIdle(type, reference.name(), seen));
+    }
+    if (!(code instanceof Expression.Call call) || call.name().equals(GET_BEAN)) {
+      return true;
+    } else if (call.scope().filter(scope -> isBeanOfUnknownType(scope, in)).isPresent()
+        || call.arguments().stream().anyMatch(argument -> isFunctionInField(argument, in))) {
+      return false;
+    }
+    return call.scope().filter(scope -> isFunctionInVariable(scope, in)).isPresent()
+        || receiversOf(call, call.scope(), in).allMatch(type -> isIdle(type, call.name(), seen));
   }
 
   private boolean isIdle(JavaType type, String name, Set<MethodSymbol> seen) {
-    if (type.symbol().isEmpty()) {
+    if (queries.filter(tables -> QueryMethods.includes(type, name, tables)).isPresent()) {
+      return true;
+    } else if (type.symbol().isEmpty()) {
       return LibraryName.ADVICE_CONTEXT_TYPE.matches(type.name())
+          || type.isVariable()
+          || Guess.GENERATING_CALL.matches(type.simpleName() + "." + name)
+          || (queries.isPresent() && SENDERS.contains(type.name()) && name.startsWith("send"))
           || type.simpleName().endsWith("JoinPoint")
           || (type.is("java.lang.reflect.Method") && !name.equals("invoke"))
           || (libraries.contains(type.name()) && !Guess.FOLLOWED_CLIENT_TYPE.matches(type.name()));
@@ -89,26 +117,103 @@ public record IdleCode(HarmlessLibraries libraries) {
         : methods.stream().allMatch(method -> isIdle(method, seen));
   }
 
+  /**
+   * Returns whether classes implement an abstract method, and it is idle in each. A lambda may
+   * implement an interface too.
+   */
+  private boolean areImplementationsIdle(MethodSymbol declared, Set<MethodSymbol> seen) {
+    TypeSymbol owner = declared.owner();
+    String name = declared.declaration().name();
+    List<MethodSymbol> bodies =
+        Stream.concat(
+                owner.project().subtypesOf(owner),
+                new AnonymousClasses(owner.project()).extending(owner))
+            .flatMap(type -> methodsNamed(name, type).stream())
+            .filter(method -> method.declaration().body().isPresent())
+            .toList();
+    return !bodies.isEmpty()
+        && owner.declaration().annotation("FunctionalInterface").isEmpty()
+        && bodies.stream().allMatch(method -> isIdle(method, seen));
+  }
+
+  /**
+   * Returns whether it is a function in a parameter or local variable, whose code is judged where
+   * it is written.
+   */
+  private static boolean isFunctionInVariable(Expression value, TypeSymbol in) {
+    TypedExpression typed = new TypedExpression(value, in);
+    return typed.local().isPresent()
+        && typed.type().filter(type -> FUNCTIONS.contains(type.name())).isPresent();
+  }
+
+  private static boolean isFunctionInField(Expression value, TypeSymbol in) {
+    return value.variableName().isPresent()
+        && new TypedExpression(value, in)
+            .field()
+            .filter(field -> FUNCTIONS.contains(field.type().name()))
+            .isPresent();
+  }
+
+  /**
+   * Returns the types that a call may be made on; none for a later link of a library's chain, which
+   * is judged by its first.
+   */
+  private Stream<JavaType> receiversOf(Expression call, Optional<Expression> scope, TypeSymbol in) {
+    if (CallStack.isOnSelf(call)) {
+      return Stream.iterate(
+              Optional.of(in), Optional::isPresent, type -> type.flatMap(TypeSymbol::outer))
+          .map(type -> JavaType.of(type.orElseThrow()));
+    }
+    return scope
+        .flatMap(
+            receiver ->
+                receiver instanceof Expression.TypeExpression written
+                    ? typeOrFieldOf(written, in)
+                    : new TypedExpression(receiver, in)
+                        .type()
+                        .or(() -> classAskedBy(receiver, in))
+                        .or(() -> viewGivenBy(receiver, in)))
+        .stream();
+  }
+
+  /** Returns whether it takes an object from the container by name, which can be any client. */
+  private static boolean isBeanOfUnknownType(Expression receiver, TypeSymbol in) {
+    return receiver instanceof Expression.Call call
+        && call.name().equals(GET_BEAN)
+        && classAskedBy(call, in).isEmpty();
+  }
+
+  /** Returns the class that a call such as {@code unwrap(Session.class)} asks for. */
+  private static Optional<JavaType> classAskedBy(Expression receiver, TypeSymbol in) {
+    return Syntax.argumentsOf(receiver).stream()
+        .flatMap(
+            argument ->
+                argument instanceof Expression.ClassLiteral asked
+                    ? Stream.of(in.resolve(asked.type()))
+                    : Stream.empty())
+        .findFirst();
+  }
+
+  /** Returns the type of a view of a store, such as that of {@code redis.opsForValue()}. */
+  private Optional<JavaType> viewGivenBy(Expression receiver, TypeSymbol in) {
+    return receiver instanceof Expression.Call call && queries.isPresent()
+        ? call.scope()
+            .flatMap(client -> new TypedExpression(client, in).type())
+            .flatMap(client -> QueryMethods.viewOf(client, call.name(), queries.get()))
+        : Optional.empty();
+  }
+
+  /** Returns the type before {@code ::}, where the parser cannot tell a variable from a class. */
+  private static Optional<JavaType> typeOrFieldOf(
+      Expression.TypeExpression written, TypeSymbol in) {
+    return new TypedExpression(new Expression.Name(written.site(), written.type().name()), in)
+        .type();
+  }
+
   private static List<MethodSymbol> methodsNamed(String name, TypeSymbol type) {
     return type.lineage().stream()
         .flatMap(TypeSymbol::declaredMethods)
         .filter(method -> method.declaration().name().equals(name))
         .toList();
-  }
-
-  /** Returns the declared types of the variables of this name, or else the type of this name. */
-  private static Stream<JavaType> typesOf(String name, MethodSymbol in) {
-    TypeSymbol owner = in.owner();
-    Stream<JavaType> locals =
-        Stream.concat(in.declaration().parameters().stream(), CallStack.partsOf(in, Variable.class))
-            .filter(variable -> variable.name().equals(name) && !variable.type().isInferred())
-            .map(variable -> owner.resolve(variable.type()));
-    return Stream.concat(
-        locals,
-        owner
-            .fieldInScope(name)
-            .map(field -> field.type())
-            .or(() -> owner.resolveName(name))
-            .stream());
   }
 }

@@ -30,6 +30,18 @@ public record CallRule(Set<String> methods, List<RowStep> steps) {
     return steps.stream().anyMatch(step -> step.kind() == RowStep.Kind.INERT);
   }
 
+  /** Returns whether a call reads another system, and changes nothing there. */
+  public boolean onlyReads() {
+    return acts()
+        && steps.stream()
+            .map(RowStep::kind)
+            .allMatch(
+                kind ->
+                    kind.isDescription()
+                        || kind == RowStep.Kind.ASKS
+                        || kind == RowStep.Kind.READS);
+  }
+
   /** Returns whether a call reaches another system. */
   public boolean acts() {
     return steps.stream()

@@ -20,7 +20,6 @@ import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Grounds.Doubt;
 import dev.eoslint.analyzer.model.Grounds.Harm;
 import dev.eoslint.analyzer.model.Site;
-import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.List;
 import java.util.Optional;
 
@@ -44,42 +43,7 @@ public final class ListenerFlows implements CallObserver {
     Optional<FlowFact> flow = facts.flows().running();
     if (flow.isPresent() && SpringTypes.isTemplate(call.typeName())) {
       flow.get().note(ofTemplate(call));
-    } else if (flow.isPresent()
-        && call.method().equals("publishEvent")
-        && call.type()
-            .flatMap(JavaType::symbol)
-            .filter(own -> !own.methods(call.method(), call.arguments().size()).isEmpty())
-            .isEmpty()
-        && mayHaveUnseenListeners(call)) {
-      flow.get()
-          .noteUnseenWork(
-              Grounds.open(
-                  Grounds.GapKind.ANALYSIS_LIMIT,
-                  Doubt.LOSS_AND_DUPLICATE,
-                  call.site(),
-                  "Not all listeners of this event are followed.",
-                  "Call what handles it directly."));
     }
-  }
-
-  /**
-   * Listeners are followed for an event of known type, and transactional ones only up to the commit
-   * of a database transaction that is seen.
-   */
-  private boolean mayHaveUnseenListeners(Invocation publish) {
-    boolean typed =
-        publish
-            .argument(0)
-            .filter(event -> !event.references().isEmpty() || event.typeIfOpaque().isPresent())
-            .isPresent();
-    // The library that declares an event can also have @Async listeners for it.
-    var type = publish.argumentOrOpaque(0).typeIfOpaque();
-    return !typed
-        || (type.filter(it -> it.symbol().isEmpty()).isPresent() && beans.mentions("EnableAsync"))
-        || beans.mentions("ApplicationModuleListener")
-        || (beans.mentions("TransactionalEventListener")
-            && (!ProxyAnnotations.reachesTransactionalListeners(publish.frame())
-                || beans.mentions("AFTER_ROLLBACK", "AFTER_COMPLETION")));
   }
 
   private static Grounds ofTemplate(Invocation call) {
