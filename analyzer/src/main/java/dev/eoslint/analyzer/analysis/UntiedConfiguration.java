@@ -55,6 +55,7 @@ final class UntiedConfiguration {
   private final KafkaApplication application;
   private final Map<String, Set<MainSetting>> tied = new HashMap<>();
   private final FileAudience audience;
+  private final Set<ApplicationModule> consuming;
   private final OutsideValues values;
   private final Set<String> withKeys = new HashSet<>();
   private final Map<SourceFile, List<UnattachedSetting>> open = new LinkedHashMap<>();
@@ -77,6 +78,13 @@ final class UntiedConfiguration {
                     application.clients().stream().map(Client::module),
                     endpoints.stream().map(each -> workspace.modules().owning(each.site().file())))
                 .collect(Collectors.toSet()));
+    this.consuming =
+        Stream.concat(
+                application.consumers().stream().map(Consumer::module),
+                endpoints.stream()
+                    .filter(each -> each.role() != Endpoint.Role.SEND)
+                    .map(each -> workspace.modules().owning(each.site().file())))
+            .collect(Collectors.toSet());
     this.values =
         new OutsideValues(
             workspace.configuration(),
@@ -329,13 +337,18 @@ final class UntiedConfiguration {
   }
 
   /**
-   * Returns whether a value is safe, and the clients that may get it have a safe one without it.
+   * Returns whether a value is safe, and the clients that may get it have a safe one without it, or
+   * whether it sets auto-commit where nothing consumes.
    */
   private boolean changesNothing(OutsideValue value, Set<ApplicationModule> meant) {
-    if (!value.isSafe()) {
+    MainSetting setting = value.setting();
+    if (setting == MainSetting.AUTO_COMMIT
+        && !meant.isEmpty()
+        && Collections.disjoint(meant, consuming)) {
+      return true;
+    } else if (!value.isSafe()) {
       return false;
     }
-    MainSetting setting = value.setting();
     List<Boolean> safe =
         setting == MainSetting.TRANSACTIONAL_ID
             ? application.producers().stream()

@@ -176,11 +176,19 @@ record Names(Interpreter interpreter) {
     return at.frame().type().resolveName(written.get()).filter(type -> isType(type, written.get()));
   }
 
-  /** A dotted name of a library may also be a constant: its last part tells. */
+  /**
+   * Returns whether a name is a type. One in capitals is a constant after a class, and a type, such
+   * as UUID, after a package.
+   */
   private static boolean isType(JavaType type, String written) {
     String last = written.substring(written.lastIndexOf('.') + 1);
     boolean looksConstant =
-        written.contains(".") && last.length() > 1 && last.equals(last.toUpperCase(Locale.ROOT));
+        last.length() > 1
+            && last.equals(last.toUpperCase(Locale.ROOT))
+            && written
+                .substring(0, written.length() - last.length())
+                .chars()
+                .anyMatch(Character::isUpperCase);
     return type.symbol().isPresent()
         || (!last.isEmpty() && Character.isUpperCase(last.charAt(0)) && !looksConstant);
   }

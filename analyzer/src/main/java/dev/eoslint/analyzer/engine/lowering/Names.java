@@ -201,7 +201,10 @@ record Names(Session session) {
     parts.addFirst(first.identifier());
     String last = parts.getLast();
     boolean looksLikeType =
-        Character.isUpperCase(last.charAt(0)) && !(parts.size() > 1 && isUpper(last));
+        Character.isUpperCase(last.charAt(0))
+            && !(isUpper(last)
+                && parts.stream().filter(part -> Character.isUpperCase(part.charAt(0))).count()
+                    > 1);
     return scope
         .type()
         .resolveName(String.join(".", parts))

@@ -1,6 +1,6 @@
 package dev.eoslint.analyzer.lint.account;
 
-import dev.eoslint.analyzer.coverage.Endpoint;
+import dev.eoslint.analyzer.analysis.ReadApplication;
 import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.Consumer;
@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Pipeline;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TopicNames;
+import dev.eoslint.analyzer.model.TopologyOutput;
 import dev.eoslint.analyzer.model.TransactionalWrites;
 import dev.eoslint.analyzer.model.Value;
 import java.util.ArrayList;
@@ -21,8 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Selects the consumers whose auto-commit or isolation level can matter in one environment. */
-record CheckedConsumers(
-    KafkaApplication application, List<Endpoint> endpoints, MainFindings findings) {
+record CheckedConsumers(KafkaApplication application, ReadApplication read, MainFindings findings) {
 
   /** How a consumer comes to be checked. */
   enum Part {
@@ -44,7 +44,7 @@ record CheckedConsumers(
     List<Value> written =
         Stream.concat(
                 new TransactionalWrites(application).all().stream().map(Action.Send::topic),
-                StreamsItems.outputsOf(application))
+                StreamsItems.outputsOf(application).map(TopologyOutput::topic))
             .distinct()
             .toList();
     Stream.concat(application.consumers().stream(), unseenConsumers(written).stream())
@@ -76,7 +76,8 @@ record CheckedConsumers(
 
   /**
    * Returns the consumers that only the use of their records shows. A method that is handed records
-   * has no settings of its own, so it stands for a consumer only in a module without any other.
+   * has no settings of its own, so it stands for a consumer only where no application of its module
+   * has another.
    */
   private List<Consumer> unseenConsumers(List<Value> written) {
     if (written.isEmpty()) {
@@ -107,6 +108,7 @@ record CheckedConsumers(
             .map(Consumer::module)
             .collect(Collectors.toCollection(HashSet::new));
     application.streams().outputs().forEach(output -> served.add(output.module()));
+    List.copyOf(served).forEach(module -> served.addAll(read.units().modules().partsOf(module)));
     for (Consumer ofHandler : byPolling.getOrDefault(false, List.of())) {
       if (served.add(ofHandler.module())) {
         unseen.add(ofHandler);
@@ -117,7 +119,7 @@ record CheckedConsumers(
 
   private boolean isEndpoint(Site entry) {
     return !entry.isInCode()
-        || endpoints.stream()
+        || read.endpoints().stream()
             .anyMatch(each -> each.site().contains(entry) || entry.contains(each.site()));
   }
 }

@@ -36,7 +36,7 @@ record ConsumerItems(KafkaApplication application, ReadApplication read, MainFin
   Stream<CheckedItem> all() {
     return Stream.concat(
         ofOffsetsWithoutConsumer(),
-        new CheckedConsumers(application, read.endpoints(), findings)
+        new CheckedConsumers(application, read, findings)
             .all().entrySet().stream()
                 .flatMap(
                     each ->
@@ -111,7 +111,7 @@ record ConsumerItems(KafkaApplication application, ReadApplication read, MainFin
                 cause);
     return Stream.of(
         part == Part.READER
-            ? ReaderItems.of(site, reason, stepFor(consumer, setting))
+            ? readers().of(site, consumer.topics(), reason, stepFor(consumer, setting))
             : new Items(MainCheck.of(setting))
                 .notChecked(site, reason, stepFor(consumer, setting)));
   }
@@ -195,7 +195,12 @@ record ConsumerItems(KafkaApplication application, ReadApplication read, MainFin
           finding,
           items,
           info ->
-              ofInfo(info, items, Environments.isLocal(consumer, candidate.config(), key), part));
+              ofInfo(
+                  info,
+                  items,
+                  Environments.isLocal(consumer, candidate.config(), key),
+                  consumer,
+                  part));
     } else if (part == Part.READER && application.consumers().contains(consumer)) {
       // The rule has ruled its topics out. It does not see a consumer that only a poll shows.
       return Stream.empty();
@@ -223,13 +228,14 @@ record ConsumerItems(KafkaApplication application, ReadApplication read, MainFin
    * Returns the item of an info. In a pipeline, only a fact makes one, such as an input that is
    * written without transactions.
    */
-  private static CheckedItem ofInfo(Finding info, Items items, boolean local, Part part) {
+  private CheckedItem ofInfo(
+      Finding info, Items items, boolean local, Consumer consumer, Part part) {
     if (local) {
       return items.setAside(
           info.site(), info.message() + " That profile is taken for development.");
     }
     return part == Part.READER
-        ? ReaderItems.of(info)
+        ? readers().of(info, consumer.topics())
         : items.setAside(info.site(), MainFindings.explanationOf(info));
   }
 
@@ -239,8 +245,7 @@ record ConsumerItems(KafkaApplication application, ReadApplication read, MainFin
    *
    * @param listed the items of all environments
    */
-  static Stream<CheckedItem> ofOtherInfos(
-      KafkaApplication application, MainFindings findings, List<CheckedItem> listed) {
+  Stream<CheckedItem> ofOtherInfos(List<CheckedItem> listed) {
     Set<Site> settled =
         listed.stream()
             .filter(item -> item.check() == MainCheck.ISOLATION_LEVEL)
@@ -253,7 +258,11 @@ record ConsumerItems(KafkaApplication application, ReadApplication read, MainFin
     return findings
         .at(items.check())
         .filter(info -> !settled.contains(info.site()))
-        .flatMap(info -> MainFindings.itemOf(info, items, ReaderItems::of));
+        .flatMap(info -> MainFindings.itemOf(info, items, each -> readers().of(each, List.of())));
+  }
+
+  private ReaderItems readers() {
+    return new ReaderItems(new SharedTopics(application, read));
   }
 
   /** Returns the place, or for one in a jar, which no report shows, where the records are used. */

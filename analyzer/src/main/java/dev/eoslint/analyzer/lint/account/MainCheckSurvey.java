@@ -43,7 +43,7 @@ public final class MainCheckSurvey {
             followed.stream()
                 .map(unfollowed.disputes(gaps)::unlessDisputed)
                 .flatMap(Optional::stream),
-            ConsumerItems.ofOtherInfos(read.application(), main, followed),
+            new ConsumerItems(read.application(), read, main).ofOtherInfos(followed),
             unfollowed.all(gaps))
         .flatMap(Function.identity())
         .sorted(

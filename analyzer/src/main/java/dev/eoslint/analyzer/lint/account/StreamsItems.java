@@ -13,7 +13,6 @@ import dev.eoslint.analyzer.model.SettingResolver;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.StreamsApplication;
 import dev.eoslint.analyzer.model.TopologyOutput;
-import dev.eoslint.analyzer.model.Value;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -28,16 +27,14 @@ record StreamsItems(KafkaApplication application, EffectItems effects) {
         .flatMap(streams -> guaranteeOf(streams).stream().flatMap(site -> of(streams, site)));
   }
 
-  /** Returns the topics that such an application may write. */
-  static Stream<Value> outputsOf(KafkaApplication application) {
+  /** Returns what such an application may write. */
+  static Stream<TopologyOutput> outputsOf(KafkaApplication application) {
     Set<ApplicationModule> modules =
         application.streams().applications().stream()
             .filter(each -> guaranteeOf(each).isPresent())
             .map(StreamsApplication::module)
             .collect(Collectors.toSet());
-    return application.streams().outputs().stream()
-        .filter(each -> modules.contains(each.module()))
-        .map(TopologyOutput::topic);
+    return application.streams().outputs().stream().filter(each -> modules.contains(each.module()));
   }
 
   private static Optional<Site> guaranteeOf(StreamsApplication streams) {

@@ -96,10 +96,12 @@ final class UnfollowedItems {
   private CheckedItem ofReader(CoverageGap gap) {
     return transactional.contains(moduleOf(gap.site()))
         ? new Items(MainCheck.ISOLATION_LEVEL).notChecked(gap)
-        : ReaderItems.of(
-            gap.site(),
-            gap.reason() + " It may read a topic that another module writes in transactions.",
-            gap.remedy());
+        : new ReaderItems(new SharedTopics(read.application(), read))
+            .of(
+                gap.site(),
+                List.of(),
+                gap.reason() + " It may read a topic that another module writes in transactions.",
+                gap.remedy());
   }
 
   private Stream<CheckedItem> of(CoverageGap gap, UnreadCode unread) {

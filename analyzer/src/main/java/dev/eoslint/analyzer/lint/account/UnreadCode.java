@@ -35,7 +35,7 @@ record UnreadCode(ReadApplication read, List<CoverageGap> gaps) {
   boolean mayConsume(CoverageGap gap) {
     return switch (gap.kind()) {
       case UNSUPPORTED_LANGUAGE -> !gap.uncompiled() || !hasOnlyData(gap);
-      case UNSUPPORTED_FRAMEWORK -> !isSourceTask(gap.site());
+      case UNSUPPORTED_FRAMEWORK -> !isSourceTask(gap.site()) && !isTransformation(gap.site());
       case UNREADABLE_FILE ->
           gap.site().isInCode()
               && read.withLibraries()
@@ -60,12 +60,24 @@ record UnreadCode(ReadApplication read, List<CoverageGap> gaps) {
 
   /** Returns whether a place is in a file with a source task of Connect, and with no consumer. */
   private boolean isSourceTask(Site site) {
+    return hasNoConsumerBut(site, "org.apache.kafka.connect.source.", "extends SourceTask");
+  }
+
+  /**
+   * Returns whether a place is in a transformation of Connect, whose consumer is that of a
+   * connector.
+   */
+  private boolean isTransformation(Site site) {
+    return hasNoConsumerBut(
+        site, "org.apache.kafka.connect.transforms.", "implements Transformation");
+  }
+
+  private boolean hasNoConsumerBut(Site site, String... words) {
     SourceTree sources = read.withLibraries();
     return sources
         .file(site.file())
         .map(file -> sources.text(file).content())
-        .filter(text -> text.contains("org.apache.kafka.connect.source."))
-        .filter(text -> text.contains("extends SourceTask") && !text.contains("Consumer"))
+        .filter(text -> Stream.of(words).allMatch(text::contains) && !text.contains("Consumer"))
         .isPresent();
   }
 

@@ -26,7 +26,6 @@ import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.model.ReplyContainer;
 import dev.eoslint.analyzer.model.Site;
-import dev.eoslint.analyzer.model.UnreadCall;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -49,7 +48,6 @@ import java.util.stream.Stream;
 public final class ContainersInCode implements LibrarySemantics {
 
   private static final String PACKAGE = SpringTypes.KAFKA + "listener.";
-  private static final String ACTIVATOR = "ServiceActivator";
   private static final Set<String> CONTAINERS =
       Set.of(
           PACKAGE + "KafkaMessageListenerContainer",
@@ -305,10 +303,6 @@ public final class ContainersInCode implements LibrarySemantics {
         .flatMap(draft -> draft.consumer.stream())
         .forEach(facts::addConsumer);
     assumePipelines();
-    if (drafts.values().stream()
-        .anyMatch(draft -> draft.transactional && !draft.forReplies && !draft.isFollowed())) {
-      nameServiceActivators();
-    }
     registrations.forEach(
         (site, targets) -> {
           if (targets.stream().noneMatch(Draft::isFollowed)) {
@@ -339,24 +333,6 @@ public final class ContainersInCode implements LibrarySemantics {
             draft.consumer = Optional.of(consumers.of(unknown, draft.overrides, draft.topics));
           }
         });
-  }
-
-  /** Channels are not followed, so any of their handlers may get the records of an adapter. */
-  private void nameServiceActivators() {
-    factories.beans().typesMentioning(ACTIVATOR).stream()
-        .flatMap(
-            type ->
-                type.declaredMethods(
-                    method -> method.hasAnnotation(ACTIVATOR) && !method.hasAnnotation("Bean")))
-        .map(
-            handler ->
-                new UnreadCall(
-                    handler.declaration().nameSite(),
-                    "'%s' may get the records of a transactional container through a channel, which was not followed."
-                        .formatted(handler.displayName()),
-                    "Check that its writes are safe to repeat, or call it from a @KafkaListener.",
-                    /* inProcess= */ false))
-        .forEach(facts::see);
   }
 
   private AbstractValue allocate(String type, Draft draft, Invocation call) {
