@@ -27,7 +27,7 @@ record StreamsItems(KafkaApplication application, EffectItems effects) {
         .flatMap(streams -> guaranteeOf(streams).stream().flatMap(site -> of(streams, site)));
   }
 
-  /** Returns what such an application may write. */
+  /** Returns the outputs of the Streams applications that run with exactly-once. */
   static Stream<TopologyOutput> outputsOf(KafkaApplication application) {
     Set<ApplicationModule> modules =
         application.streams().applications().stream()

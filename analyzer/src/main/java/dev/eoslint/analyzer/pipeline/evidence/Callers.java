@@ -62,7 +62,7 @@ final class Callers {
             .anyMatch(each -> LibraryName.ENTRY_POINT_ANNOTATION.matches(each.simpleName()));
   }
 
-  /** Returns whether it implements a callback of a library that has nothing to do with Kafka. */
+  /** Returns whether a method overrides one of a library whose name does not suggest Kafka. */
   private static boolean isCalledByLibrary(MethodSymbol method) {
     List<JavaType> parents = method.owner().allSuperTypes().toList();
     return method.declaration().hasAnnotation("Override")

@@ -176,7 +176,9 @@ public record IdleCode(HarmlessLibraries libraries, Optional<Catalogue> queries)
         .stream();
   }
 
-  /** Returns whether it takes an object from the container by name, which can be any client. */
+  /**
+   * Returns whether the receiver is a {@code getBean} without a class, and so may be any client.
+   */
   private static boolean isBeanOfUnknownType(Expression receiver, TypeSymbol in) {
     return receiver instanceof Expression.Call call
         && call.name().equals(GET_BEAN)

@@ -69,10 +69,13 @@ public final class GuardLedger {
   /** The checks of which no argument is seen to come from the record. */
   private final Set<Place> untraced = new HashSet<>();
 
-  /** The queries in whose answers, or in copies of them, some path has changed a collection. */
+  /** The queries whose results hold a collection that the code changes, directly or in a copy. */
   private final Set<Site> changedAnswers = new HashSet<>();
 
-  /** The queries by status whose rows the code takes out of them, but maybe not all. */
+  /**
+   * The queries by status of which the code may change only some rows, so that a retry finds the
+   * rest.
+   */
   private final Set<Site> partlyChanged = new HashSet<>();
 
   private final Releases releases = new Releases();

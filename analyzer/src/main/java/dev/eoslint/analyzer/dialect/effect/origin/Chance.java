@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 public record Chance() implements PathFact {
   private static final Set<String> COMPARISONS = Set.of("<", "<=", ">", ">=", "==", "!=");
 
-  /** Notes a call if it draws a number that its method tests. */
+  /** Marks the path if a call draws a random number that the calling method compares. */
   public static void observe(Invocation call) {
     if (draws(call) && (call.method().equals("nextBoolean") || isCompared(call))) {
       call.state().addFact(new Chance());

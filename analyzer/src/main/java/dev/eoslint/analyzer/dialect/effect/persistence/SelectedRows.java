@@ -37,7 +37,7 @@ record SelectedRows(Check query, Extent extent, boolean keyed, boolean mayThrow)
     FIRST
   }
 
-  /** Notes a call of {@code finder}, if it selects by status. */
+  /** Records on the path how many rows {@code finder} returns, if it selects them by status. */
   static void note(Check query, MethodSymbol finder, Invocation call) {
     if (query.kind() == Check.Kind.STATE_LOOKUP) {
       boolean keyed = ValueOrigins.ofAll(call.arguments(), call.state()).isOfRecord();
