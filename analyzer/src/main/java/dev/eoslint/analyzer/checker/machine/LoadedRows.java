@@ -126,6 +126,16 @@ final class LoadedRows {
         && (entity.records() & transitions & ~changed) != 0;
   }
 
+  /**
+   * Returns whether a setter that can change a loaded entity is called on a new one, as in a
+   * find-or-create.
+   */
+  static boolean setsNewObject(Step.Access access, LibraryCall call) {
+    return access.write() != null
+        && access.write().bySetter()
+        && call.receiver() instanceof Instance;
+  }
+
   boolean isLoaded(Data entity) {
     return Integer.bitCount(entity.records()) == 1 && loaded.containsKey(entity.symbol());
   }

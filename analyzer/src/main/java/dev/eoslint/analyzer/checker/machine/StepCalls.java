@@ -58,7 +58,8 @@ final class StepCalls {
       machine.run.operands.put(List.of(done, records), call.derived().symbol());
       return machine.sends.send(send, done, records, call);
     } else if (action instanceof Step.Access access) {
-      if (access.repetition() == Step.Repetition.ADDS && machine.loadedRows.writesNothing(call)) {
+      if ((access.repetition() == Step.Repetition.ADDS && machine.loadedRows.writesNothing(call))
+          || LoadedRows.setsNewObject(access, call)) {
         return call.derived();
       }
       Optional<Exchange> exchange = Exchange.of(call);

@@ -220,8 +220,18 @@ public record Step(Site site, List<CallStep> path, String name, boolean lazy, Ac
     }
   }
 
-  /** A change of a store. */
-  public record Write(String store, Change change) {}
+  /**
+   * A change of a store.
+   *
+   * @param bySetter whether dirty checking makes it, so that it needs a loaded entity
+   */
+  public record Write(String store, Change change, boolean bySetter) {
+
+    /** Creates a change that a call of the store makes. */
+    public Write(String store, Change change) {
+      this(store, change, /* bySetter= */ false);
+    }
+  }
 
   /** What a write does to the row of its record. */
   public enum Change {

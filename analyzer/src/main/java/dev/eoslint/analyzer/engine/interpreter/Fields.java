@@ -40,6 +40,12 @@ record Fields(
       stale |= laterChanges.isStale(instance, field, held, at);
       values.add(held);
     }
+    if (!values.isEmpty()) {
+      // The owner is either a new object or data from elsewhere, as after a find-or-create.
+      owner.alternatives().stream()
+          .filter(each -> each instanceof AbstractValue.Opaque && !each.sources().isEmpty())
+          .forEach(data -> values.add(readOpaque(data, name, at.state())));
+    }
     AbstractValue value =
         values.isEmpty()
             ? readOpaque(owner, name, at.state())

@@ -89,9 +89,11 @@ final class FlowTracking {
 
   void written(
       AbstractValue owner, String field, AbstractValue value, Site site, ExecutionContext at) {
-    if (owner instanceof Opaque opaque && !opaque.sources().isEmpty()) {
-      Invocation assignment = asCall(owner, field, value, site, at);
-      trackers.forEach(tracker -> tracker.fieldWritten(assignment));
+    for (AbstractValue each : owner.alternatives()) {
+      if (each instanceof Opaque opaque && !opaque.sources().isEmpty()) {
+        Invocation assignment = asCall(each, field, value, site, at);
+        trackers.forEach(tracker -> tracker.fieldWritten(assignment));
+      }
     }
   }
 

@@ -150,6 +150,8 @@ public final class StoreLog implements CallObserver {
     facts
         .trace()
         .meanings()
-        .writes(Place.of(call.site(), call.frame()), () -> new Step.Write(names.of(store), change));
+        .writes(
+            Place.of(call.site(), call.frame()),
+            () -> new Step.Write(names.of(store), change, write.kind() == Write.Kind.COLUMN));
   }
 }
