@@ -63,6 +63,7 @@ public record Commands(CallDefaults defaults, FactCollector facts) {
     OutwardCall outward = UnseenCalls.outward(call, true, false);
     if (defaults.unlisted(outward).filter(row -> row != Unlisted.ACTS).isPresent()
         || defaults.changesOwnObject(outward)
+        || UnseenCalls.writesToMemory(call)
         || new UnseenCalls(defaults).isInheritedAndHarmless(call)
         || (defaults.isHarmless(outward) && !OperationName.of(call.method()).changes())) {
       return Role.NONE;

@@ -2,10 +2,12 @@ package dev.eoslint.analyzer.pipeline.call;
 
 import dev.eoslint.analyzer.dialect.effect.call.IdleCode;
 import dev.eoslint.analyzer.dialect.effect.idempotency.KafkaTransactions;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.UnfollowedCall;
+import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.SynchronizedTransactions;
@@ -166,6 +168,20 @@ public final class UnreadCalls {
             .isPresent();
   }
 
+  /** Returns whether a value is a lambda, or an object whose code a library may run as a task. */
+  private static boolean isFunction(AbstractValue value, State state) {
+    return state.isCode(value)
+        && state
+            .projectTypeOf(value)
+            .filter(
+                type ->
+                    type.superTypeNames().stream()
+                        .noneMatch(
+                            name ->
+                                name.startsWith("java.util.") || name.equals("java.lang.Runnable")))
+            .isEmpty();
+  }
+
   private boolean staysInProcess(UnfollowedCall call) {
     // What a stream or a client has written has a row of its own.
     if ((call.arguments().isEmpty() && Guess.RELEASING_METHOD.matches(call.method()))
@@ -176,7 +192,7 @@ public final class UnreadCalls {
         .flatMap(JavaType::symbol)
         .filter(
             type ->
-                call.arguments().stream().noneMatch(call.state()::isCode)
+                call.arguments().stream().noneMatch(argument -> isFunction(argument, call.state()))
                     && idleCode.isIdle(type, call.method()))
         .isPresent()) {
       return true;

@@ -17,6 +17,7 @@ import dev.eoslint.analyzer.knowledge.library.LibraryTypes;
 import dev.eoslint.analyzer.knowledge.library.ThreadApi;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.Guesser;
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.pipeline.call.KnownCalls.OutwardCall;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -112,7 +113,8 @@ public record UnseenCalls(CallDefaults defaults) {
     }
     OutwardCall bare = outward(call, false, false);
     if ((defaults.isHarmless(bare) && !defaults.seemsToObserve(bare))
-        || isInheritedAndHarmless(call)) {
+        || isInheritedAndHarmless(call)
+        || writesToMemory(call)) {
       return Optional.empty();
     }
     State state = call.state();
@@ -137,6 +139,22 @@ public record UnseenCalls(CallDefaults defaults) {
             risk ->
                 call.type().isPresent()
                     || !(isInBuilderChain(call) || DataOrigins.areFilledBy(call)));
+  }
+
+  /**
+   * Returns whether a static method gets a buffer to write to, as in {@code ImageIO.write(image,
+   * "png", bytes)}.
+   */
+  static boolean writesToMemory(UnfollowedCall call) {
+    return call.receiver().isEmpty()
+        && call.method().startsWith("write")
+        && Syntax.argumentsAt(call.site(), call.frame())
+            .flatMap(argument -> argument.simpleName().stream())
+            .flatMap(name -> Syntax.initialiserOf(name, call.site(), call.frame()).stream())
+            .anyMatch(
+                value ->
+                    value instanceof Expression.Creation made
+                        && LibraryName.IN_MEMORY_OUTPUT.matches(made.type().simpleName()));
   }
 
   private static boolean isOnBlank(UnfollowedCall call) {
@@ -256,7 +274,28 @@ public record UnseenCalls(CallDefaults defaults) {
         .anyMatch(
             chain ->
                 chain instanceof Expression.Call last
-                    && (last.name().equals("build") || startsWithNewBuilder(last)));
+                    && (last.name().equals("build")
+                        || startsWithNewBuilder(last)
+                        || (endsWithSetter(last, call) && startsWithBuilderMethod(last))));
+  }
+
+  /**
+   * Returns whether {@code link} ends its chain and sets a property, so that the builder is kept
+   * for later.
+   */
+  private static boolean endsWithSetter(Expression.Call link, UnfollowedCall call) {
+    return Stream.of("set", "add", "put", "with").anyMatch(link.name()::startsWith)
+        && Syntax.expressionsAround(call.site(), call.frame()).stream()
+            .noneMatch(
+                outer ->
+                    outer instanceof Expression.Call next
+                        && next.scope().equals(Optional.of(link)));
+  }
+
+  private static boolean startsWithBuilderMethod(Expression chain) {
+    return chain instanceof Expression.Call call
+        && (Guess.BUILDER_FACTORY.matches(call.name())
+            || call.scope().filter(UnseenCalls::startsWithBuilderMethod).isPresent());
   }
 
   private static boolean startsWithNewBuilder(Expression chain) {

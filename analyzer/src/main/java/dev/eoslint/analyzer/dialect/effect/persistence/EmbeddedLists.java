@@ -81,7 +81,9 @@ final class EmbeddedLists {
    */
   private boolean isRepeatable(Check list, Invocation change) {
     State state = change.state();
-    if (!change.arguments().stream().allMatch(each -> isStable(each, list, state))) {
+    if (change.method().equals("removeIf")) {
+      return true;
+    } else if (!change.arguments().stream().allMatch(each -> isStable(each, list, state))) {
       return false;
     }
     boolean isSet = kinds.get(list) == Kind.SET;

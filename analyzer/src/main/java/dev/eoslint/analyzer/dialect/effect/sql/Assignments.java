@@ -71,11 +71,23 @@ final class Assignments {
             new UpdateCondition(assignment.target(), assigned, owners).guard(where));
       }
     }
-    boolean bounded =
-        selfReferring.stream()
-            .map(Assignment::value)
-            .allMatch(value -> BOUNDING.contains(function(value)) && !value.contains("CASE"));
-    return bounded ? Statement.repeats(table) : Statement.undecided(table);
+    return selfReferring.stream().allMatch(this::onlyChooses)
+        ? Statement.repeats(table)
+        : Statement.undecided(table);
+  }
+
+  /**
+   * Returns whether an assignment only chooses between the old value and others, by size or by
+   * {@code NULL}. A second execution makes the same choice.
+   */
+  private boolean onlyChooses(Assignment assignment) {
+    Tokens value = assignment.value();
+    String function = function(value);
+    return !refersToItself(assignment)
+        || value.onlyName().isPresent()
+        || ((BOUNDING.contains(function) || DEFAULTING.contains(function))
+            && operands(value).stream()
+                .allMatch(operand -> onlyChooses(new Assignment(assignment.target(), operand))));
   }
 
   private static String described(String column, String operator) {

@@ -172,6 +172,22 @@ class SqlClassifierTest {
   }
 
   @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "COALESCE(?, n) | SET",
+        "COALESCE(NULLIF(?, ''), n) | SET",
+        "LEAST(GREATEST(n, ?), 9) | SET",
+        "COALESCE(upper(n), ?) | UNKNOWN",
+        "GREATEST(md5(n), ?) | UNKNOWN"
+      })
+  void choiceBetweenTheOldValueAndAnotherCanBeRepeated(String value, WriteOperation expected) {
+    assertThat(
+            SqlClassifier.classify("UPDATE a SET n = %s WHERE id = ?".formatted(value)).operation())
+        .isEqualTo(expected);
+  }
+
+  @ParameterizedTest
   @ValueSource(ints = {5, 40, 4000, 100_000})
   void survivesWhatIsNestedDeeply(int depth) {
     String sql =
