@@ -146,7 +146,9 @@ public final class FlowFacts {
                             .filter(
                                 each ->
                                     each.accepted()
-                                        || each.kind() == IdempotencyEvidence.Kind.MISSING_ROW),
+                                        || each.kind() == IdempotencyEvidence.Kind.MISSING_ROW
+                                        || each.kind() == IdempotencyEvidence.Kind.OTHER_BRANCH
+                                        || each.kind() == IdempotencyEvidence.Kind.OTHER_SENDS),
                         shown.getValue().stream())
                     .distinct()
                     .toList())

@@ -50,6 +50,12 @@ public record IdempotencyEvidence(
     return new IdempotencyEvidence(site, description, accepted, domain, kind, Optional.of(proven));
   }
 
+  /** Returns the same evidence, which is no longer enough for a main check to pass. */
+  @Internal
+  public IdempotencyEvidence withoutGrounds() {
+    return new IdempotencyEvidence(site, description, accepted, domain, kind);
+  }
+
   /** The ways to guard an effect. Later releases may add more. */
   public enum Kind {
     /** The request has an idempotency key, as in a header or a field of its body. */
@@ -85,6 +91,10 @@ public record IdempotencyEvidence(
     /** Never accepted: a retry fails on a unique key in spite of the handler at the site. */
     FUTILE_HANDLER,
     /** Never accepted: the write only updates, and the lookup at the site has found no row. */
-    MISSING_ROW
+    MISSING_ROW,
+    /** Never accepted: the lookup at the site may lead a retry to other writes. */
+    OTHER_BRANCH,
+    /** Never accepted: the lookup at the site may lead a retry to other sends, or to none. */
+    OTHER_SENDS
   }
 }

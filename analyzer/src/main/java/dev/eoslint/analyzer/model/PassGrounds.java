@@ -64,10 +64,11 @@ public sealed interface PassGrounds {
   /** The grounds for a transaction or a call in it. */
   enum OfCall implements PassGrounds {
     /** All its calls were followed, and none changes another system. */
-    NO_EFFECT("A call that is named like a read, a log or a conversion changes no other system."),
+    NO_EFFECT(
+        "A call that is named like a read, a log or a conversion changes no other system, and a change in memory may be repeated."),
     /** It overwrites or deletes, and a retry does so at the same place. */
     SAME_STATE(
-        "The receiver only stores the value, no later change of it comes before the retry, and a newer timestamp does no harm."),
+        "The receiver only stores the value, no other change of it comes before or during the retry, and a newer timestamp does no harm."),
     /** It carries an idempotency key that comes from the record. */
     KEY_FROM_RECORD(
         "The key differs between events, and the receiver honors it for as long as a retry can come."),

@@ -30,7 +30,11 @@ record CallItems(MainFindings findings, Objections objections) {
     Optional<Finding> finding =
         findings
             .about(MainCheck.EFFECTS, site)
-            .filter(each -> each.site().equals(site) || effect.isUnguarded());
+            .filter(
+                each ->
+                    each.site().equals(site)
+                        || effect.isUnguarded()
+                        || objections.claimsForAnotherSystem(effect));
     if (finding.isPresent()) {
       return MainFindings.itemOf(
           finding.get(), Items.EFFECTS, info -> MainFindings.undecided(info, Items.EFFECTS));
@@ -129,11 +133,12 @@ record CallItems(MainFindings findings, Objections objections) {
 
   /**
    * Returns whether a guard is proven for this effect. Only the search shows that a check stops a
-   * retry, and that a mark in another system is stored in time.
+   * redelivery, and that a mark in another system is stored in time.
    */
   private boolean holds(IdempotencyEvidence guard, Effect effect) {
     boolean needsSearch =
-        guard.kind() == IdempotencyEvidence.Kind.DUPLICATE_CHECK
+        (guard.kind() == IdempotencyEvidence.Kind.DUPLICATE_CHECK
+                && !objections.isOnlyOfSenders(effect))
             || guard.domain().filter(store -> store != effect.kind().domain()).isPresent();
     return guard.accepted()
         && !effect.failsOnRetry()

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.model.EntityChange;
 import dev.eoslint.analyzer.model.EvidentFacts;
 import dev.eoslint.analyzer.model.EvidentTransaction;
 import dev.eoslint.analyzer.model.Grounds;
+import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.PassGrounds;
 import dev.eoslint.analyzer.model.SenderEffect;
@@ -32,7 +33,7 @@ final class EffectItems {
   EffectItems(KafkaApplication application, MainFindings findings) {
     this.application = application;
     this.findings = findings;
-    this.calls = new CallItems(findings, new Objections(application.flows()));
+    this.calls = new CallItems(findings, new Objections(application));
     this.unread = new UnreadItems(application.protocol().evident().unreadCalls());
   }
 
@@ -89,7 +90,10 @@ final class EffectItems {
             .filter(each -> each.transactions().contains(begin))
             .min(Comparator.comparing(EntityChange::repeatable));
     if (!effects.isEmpty()) {
-      List<CheckedItem> items = effects.stream().flatMap(calls::of).toList();
+      List<CheckedItem> items =
+          effects.stream()
+              .flatMap(effect -> calls.of(effect).map(item -> unlessRetryStops(item, effect)))
+              .toList();
       // A guard of the other effects, or the doubt about a save, covers dirty checking too.
       boolean covered =
           items.isEmpty()
@@ -100,7 +104,9 @@ final class EffectItems {
           items.stream(),
           change.filter(each -> !covered && !each.repeatable()).map(CallItems::ofChange).stream());
     } else if (change.isPresent()) {
-      return Stream.of(CallItems.ofChange(change.get()));
+      return Stream.of(
+          findings.unlessWorkIsSkipped(
+              CallItems.ofChange(change.get()), Set.of(change.get().site())));
     }
     return unread.areIn(begin)
             || StreamsItems.topologiesUnder(begin, application).anyMatch(unread::areIn)
@@ -109,7 +115,32 @@ final class EffectItems {
             Items.EFFECTS.passed(
                 begin,
                 PassGrounds.OfCall.NO_EFFECT,
-                "Outside Kafka, this transaction changes nothing that a retry could repeat."));
+                "This transaction changes no other system than Kafka."));
+  }
+
+  /**
+   * Returns the item of an effect, unless it has passed and its duplicate check may keep a retry
+   * from finishing the record. The effects behind one such check share one item.
+   */
+  private CheckedItem unlessRetryStops(CheckedItem item, Effect effect) {
+    Optional<IdempotencyEvidence> check =
+        effect.evidence().stream()
+            .filter(each -> each.kind() == IdempotencyEvidence.Kind.OTHER_SENDS)
+            .findFirst();
+    CheckedItem judged =
+        findings.unlessWorkIsSkipped(
+            item,
+            Stream.concat(Stream.of(item.site()), check.map(IdempotencyEvidence::site).stream())
+                .collect(Collectors.toSet()));
+    return check
+        .filter(any -> judged.outcome() == CheckedItem.Outcome.PASSED)
+        .map(
+            doubt ->
+                Items.EFFECTS.notChecked(
+                    doubt.site(),
+                    doubt.description() + ".",
+                    "If the record has been applied already, skip only the writes, and send the same outcome again."))
+        .orElse(judged);
   }
 
   /** Returns an item for each write that makes its own retry throw. */

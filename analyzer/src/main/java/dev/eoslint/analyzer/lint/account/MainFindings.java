@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -20,13 +21,22 @@ import java.util.stream.Stream;
 final class MainFindings {
   private static final String DEFEATED_CHECK_RULE = "external-effect-without-idempotency-key";
 
+  private static final Set<String> SKIPPED_WORK_RULES =
+      Set.of("duplicate-check-skips-send", "duplicate-check-skips-work");
+
   private final Map<Place, List<Finding>> byOwnPlace = new LinkedHashMap<>();
   private final Map<Place, List<Finding>> byRelatedPlace = new HashMap<>();
   private final Map<Site, List<Finding>> ofAnyRule;
+  private final List<Finding> ofSkippedWork;
 
   record Place(MainCheck check, Site site) {}
 
   MainFindings(List<Finding> findings) {
+    this.ofSkippedWork =
+        findings.stream()
+            .filter(finding -> SKIPPED_WORK_RULES.contains(finding.rule()))
+            .sorted()
+            .toList();
     this.ofAnyRule =
         findings.stream()
             .filter(MainFindings::fails)
@@ -86,6 +96,29 @@ final class MainFindings {
     return ofAnyRule.getOrDefault(call, List.of()).stream()
         .filter(finding -> finding.rule().equals(DEFEATED_CHECK_RULE))
         .toList();
+  }
+
+  /**
+   * Returns an item as it is, unless it has passed and a finding names one of {@code calls} as part
+   * of a duplicate check that skips unfinished work. It then shares the outcome of that finding.
+   */
+  CheckedItem unlessWorkIsSkipped(CheckedItem item, Set<Site> calls) {
+    if (item.outcome() != CheckedItem.Outcome.PASSED) {
+      return item;
+    }
+    List<Finding> about =
+        ofSkippedWork.stream()
+            .filter(finding -> placesOf(finding).anyMatch(calls::contains))
+            .toList();
+    List<Finding> failing = about.stream().filter(MainFindings::fails).toList();
+    return failing.isEmpty()
+        ? about.stream().findFirst().map(info -> undecided(info, Items.EFFECTS)).orElse(item)
+        : Items.EFFECTS.failed(item.site(), failing);
+  }
+
+  private static Stream<Site> placesOf(Finding finding) {
+    return Stream.concat(
+        Stream.of(finding.site()), finding.related().stream().map(place -> place.site()));
   }
 
   /** Returns the most severe finding at a place, or else the most severe one that points to it. */

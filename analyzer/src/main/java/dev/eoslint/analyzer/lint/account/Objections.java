@@ -3,10 +3,10 @@ package dev.eoslint.analyzer.lint.account;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.Grounds;
+import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Site;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -15,6 +15,8 @@ import java.util.Set;
 final class Objections {
   private final Map<Site, Objection> byCall = new HashMap<>();
   private final Set<Site> redelivered = new HashSet<>();
+  private final Set<Site> ofSenders = new HashSet<>();
+  private final Set<Site> guardsElsewhere = new HashSet<>();
 
   /**
    * One doubt about a call, or a run that repeats it.
@@ -24,16 +26,21 @@ final class Objections {
    */
   record Objection(String reason, Optional<String> remedy, boolean onlyLoss) {}
 
-  Objections(List<Flow> flows) {
-    flows.stream().filter(flow -> flow.review().isSearched()).forEach(this::add);
+  Objections(KafkaApplication application) {
+    application
+        .protocol()
+        .evident()
+        .senderEffects()
+        .forEach(each -> ofSenders.add(each.effect().site()));
+    application.flows().stream().filter(flow -> flow.review().isSearched()).forEach(this::add);
   }
 
   private void add(Flow flow) {
     for (Flow.SideEffect effect : flow.effects()) {
       add(effect.grounds());
-      if (flow.origin().kind() != Flow.Kind.PRODUCER) {
-        redelivered.add(effect.effect().site());
-      }
+      effect.effect().guardsElsewhere().forEach(guard -> guardsElsewhere.add(guard.site()));
+      (flow.origin().kind() == Flow.Kind.PRODUCER ? ofSenders : redelivered)
+          .add(effect.effect().site());
     }
     add(flow.grounds());
     add(flow.unseenWork());
@@ -73,6 +80,21 @@ final class Objections {
   /** Returns whether it is open what a repeat of the call does, so that it cannot guard others. */
   boolean doubtRepeatOf(Site call) {
     return Optional.ofNullable(byCall.get(call)).filter(each -> !each.onlyLoss()).isPresent();
+  }
+
+  /**
+   * Returns whether only code that consumes no records runs an effect, so that no search applies.
+   */
+  boolean isOnlyOfSenders(Effect effect) {
+    return ofSenders.contains(effect.site()) && !haveTried(effect);
+  }
+
+  /**
+   * Returns whether a write is the only guard of one in another store, which a crash between them
+   * loses.
+   */
+  boolean claimsForAnotherSystem(Effect effect) {
+    return guardsElsewhere.contains(effect.site());
   }
 
   /** Returns whether the search has tried crashes and redeliveries around an effect. */

@@ -111,7 +111,7 @@ public final class EffectReporter implements CallObserver {
         judged
             .grounds()
             .filter(any -> placement.consumes() && !declared)
-            .map(any -> RetryInput.of(kind, invocation));
+            .map(any -> RetryInput.of(kind, ledger, invocation));
     Site site = invocation.site();
     List<CallStep> path = invocation.frame().path();
     Optional<String> declarable =
@@ -120,6 +120,18 @@ public final class EffectReporter implements CallObserver {
             .filter(type -> !type.isVariable())
             .map(JavaType::name)
             .filter(type -> catalogue.isDeclared(type) || !catalogue.knows(type));
+    BooleanSupplier adds =
+        () ->
+            needsGuard
+                && Stream.concat(judged.evidence().stream(), guards.get().stream())
+                    .noneMatch(IdempotencyEvidence::accepted);
+    Supplier<Optional<IdempotencyEvidence>> otherBranch =
+        placement.consumes()
+                && !declared
+                && judged.repetition() != Effect.Repetition.READS_ONLY
+                && KafkaTransactions.surround(invocation)
+            ? ledger.branches().addEffect(kind.domain(), adds, invocation)
+            : Optional::empty;
     return () -> {
       boolean withdrawn = settled.contains(site) && !committed.contains(site);
       // An insert that is always rolled back leaves no row for a retry to fail on.
@@ -128,7 +140,12 @@ public final class EffectReporter implements CallObserver {
               ? Effect.Repetition.UNDECIDED
               : judged.repetition();
       List<IdempotencyEvidence> evidence =
-          Stream.concat(judged.evidence().stream(), guards.get().stream()).toList();
+          Stream.of(
+                  judged.evidence().stream(),
+                  guards.get().stream(),
+                  otherBranch.get().filter(any -> !adds.getAsBoolean()).stream())
+              .flatMap(each -> each)
+              .toList();
       return new Effect(
           site,
           kind,

@@ -92,6 +92,11 @@ public record Check(
         && (hidesCriteria || words.contains(field) || (!finder && IdempotencyNames.isStatus(name)));
   }
 
+  /** Returns whether it is a lookup by key whose finder is named after this field alone. */
+  public boolean findsBy(String field) {
+    return kind == Kind.LOOKUP && Words.joined(call).endsWith("by" + Words.joined(field));
+  }
+
   boolean readsSameRowAs(Check other) {
     return site.equals(other.site) && path.equals(other.path);
   }

@@ -23,8 +23,33 @@ record Guard(Check check, Site condition, boolean taken, Optional<Boolean> found
    * Where the first of many rows is found, a retry finds the next.
    */
   boolean asksForMark() {
-    return (found.isPresent() || check.column().isPresent() || check.kind() != Check.Kind.LOOKUP)
+    return (found.isPresent()
+            || LibraryName.EXISTENCE_QUERY.matches(check.call())
+            || check.column().isPresent()
+            || check.kind() != Check.Kind.LOOKUP)
         && !(found.orElse(false) && LibraryName.LIMITING_FINDER.matches(check.call()));
+  }
+
+  /**
+   * Returns whether another guard says with which constant the same condition compares the column.
+   */
+  boolean isRefinedBy(Guard other) {
+    return check.constant().isEmpty()
+        && other.check.constant().isPresent()
+        && condition.equals(other.condition)
+        && check.column().equals(other.check.column());
+  }
+
+  /** Returns whether it holds if no row has some status, which a new row need not have either. */
+  boolean missesState() {
+    return check.kind() == Check.Kind.STATE_LOOKUP
+        && check.column().isEmpty()
+        && !found.orElse(false);
+  }
+
+  /** Returns whether it holds if a row exists, whatever the row contains. */
+  boolean findsRow() {
+    return check.column().isEmpty() && found.orElse(false);
   }
 
   /** Whether the code runs for rows that exist, as after looking up the customer of an order. */

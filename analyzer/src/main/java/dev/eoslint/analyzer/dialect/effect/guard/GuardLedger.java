@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.effect.guard;
 
+import dev.eoslint.analyzer.dialect.effect.origin.CallerValues;
 import dev.eoslint.analyzer.dialect.effect.origin.Origin;
 import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
 import dev.eoslint.analyzer.engine.domain.Frame;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -29,8 +31,12 @@ import java.util.stream.Collectors;
  */
 public final class GuardLedger {
 
-  /** A write, the branches that lead to it, and whether it is outside of catch blocks. */
-  private record Entry(Write write, List<Guard> guards, boolean followsSuccess) {
+  /**
+   * A write, the branches that lead to it, whether it is outside of catch blocks, and its database
+   * transaction.
+   */
+  private record Entry(
+      Write write, List<Guard> guards, boolean followsSuccess, Optional<UnitOfWork> unit) {
     /** What only a failure writes, as when it retires a device, leaves no mark after a success. */
     boolean runsWith(Frame effect) {
       return followsSuccess || effect.handlesException();
@@ -51,8 +57,7 @@ public final class GuardLedger {
     IdempotencyEvidence of(Site write, Frame frame) {
       return OptionalBranches.around(write, frame).containsAll(branches)
           ? evidence
-          : new IdempotencyEvidence(
-              evidence.site(), evidence.description(), true, evidence.domain(), evidence.kind());
+          : evidence.withoutGrounds();
     }
   }
 
@@ -78,6 +83,7 @@ public final class GuardLedger {
    */
   private final Set<Site> partlyChanged = new HashSet<>();
 
+  private final RetryBranches branches = new RetryBranches();
   private final Releases releases = new Releases();
   private final SkippedMarks skippedMarks = new SkippedMarks();
   private final Set<Guard> taken = new HashSet<>();
@@ -92,8 +98,15 @@ public final class GuardLedger {
       Replacements.addDeletion(write.store(), call, invocation);
     }
     Entry entry =
-        new Entry(write, Checks.guardsOf(invocation), !invocation.frame().handlesException());
+        new Entry(
+            write,
+            Checks.guardsOf(invocation),
+            !invocation.frame().handlesException(),
+            UnitOfWork.around(invocation.frame()));
     written.add(write.store());
+    if (entry.followsSuccess) {
+      branches.addWrite(write, invocation.site(), entry.guards);
+    }
     taken.addAll(entry.guards);
     for (Check check : Checks.made(state)) {
       if (write.store().mayBe(check.store())) {
@@ -109,6 +122,23 @@ public final class GuardLedger {
     }
   }
 
+  /** Returns whether a retry is stopped before {@code call}, to be asked once all code has run. */
+  public BooleanSupplier isGuarded(Invocation call) {
+    List<Guard> guards = Checks.guardsOf(call);
+    Frame frame = call.frame();
+    boolean rejected = hasBarrier(call.state());
+    return () ->
+        rejected
+            || guards.stream()
+                .anyMatch(
+                    guard ->
+                        evidence(guard, frame).filter(IdempotencyEvidence::accepted).isPresent());
+  }
+
+  public RetryBranches branches() {
+    return branches;
+  }
+
   /** Records that the code adds to or removes from a collection in a loaded entity. */
   public void addChangeInPlace(Check collection) {
     changedInPlace.add(collection.column());
@@ -118,7 +148,10 @@ public final class GuardLedger {
     frames.putIfAbsent(new Place(check.site(), check.path()), call.frame());
     releases.addCheck(check, call);
     if ((check.kind() == Check.Kind.STATE_LOOKUP || !call.arguments().isEmpty())
-        && !ValueOrigins.ofAll(call.arguments(), call.state()).parts().contains(Origin.RECORD)) {
+        && !ValueOrigins.ofAll(call.arguments(), call.state()).parts().contains(Origin.RECORD)
+        && !(call.arguments().size() == 1
+            && check.kind() == Check.Kind.LOOKUP
+            && new CallerValues(call.frame()).areKeyOf(call.site()))) {
       untraced.add(new Place(check.site(), check.path()));
     }
   }
@@ -178,6 +211,11 @@ public final class GuardLedger {
     }
   }
 
+  /** Returns whether any insert on this path fails for a retry. */
+  static boolean hasBarrier(State state) {
+    return !state.allStatuses(Barrier.class).isEmpty();
+  }
+
   /** Returns whether an insert into {@code domain} on this path fails for a retry. */
   public static boolean hasBarrier(FailureDomain domain, State state) {
     return state.allStatuses(Barrier.class).stream()
@@ -210,9 +248,26 @@ public final class GuardLedger {
           guard ->
               evidence(guard, frame)
                   .map(found -> covering(found, guard, optional, unmarked))
+                  .map(
+                      found ->
+                          commitsLater(guard.check(), domain, frame)
+                              ? found.withoutGrounds()
+                              : found)
                   .ifPresent(evidence::add));
       return List.copyOf(evidence);
     };
+  }
+
+  /**
+   * Returns whether all marks of a check are part of the database transaction in which an effect on
+   * another system runs. A crash then rolls them back, although they were written first.
+   */
+  private boolean commitsLater(Check check, FailureDomain domain, Frame effect) {
+    Optional<UnitOfWork> unit = UnitOfWork.around(effect);
+    return domain != FailureDomain.RELATIONAL_DATABASE
+        && unit.isPresent()
+        && check.store().domain().equals(Optional.of(FailureDomain.RELATIONAL_DATABASE))
+        && writesAfter(check).stream().allMatch(mark -> mark.unit.equals(unit));
   }
 
   private Optional<IdempotencyEvidence> evidence(Guard guard, Frame effect) {
@@ -282,7 +337,7 @@ public final class GuardLedger {
     }
     return optional.test(check)
         ? rejected(found, "'%s' checks for a duplicate on one branch only".formatted(check.call()))
-        : isProven(check) && guard.asksForMark()
+        : isProven(check) && guard.asksForMark() && !guard.missesState()
             ? found.giving(PassGrounds.OfCall.DUPLICATE_CHECK)
             : found;
   }
@@ -394,11 +449,11 @@ public final class GuardLedger {
       return writesAfter(check).stream().anyMatch(Entry::followsSuccess)
           || !followedByWrite.contains(check);
     }
-    List<Guard> branches =
+    List<Guard> tests =
         taken.stream().filter(guard -> guard.check().readsSameRowAs(check)).toList();
-    return branches.isEmpty()
+    return tests.isEmpty()
         ? stopsRetry(new Guard(check, check.site(), true, Optional.empty()), Entry::followsSuccess)
-        : branches.stream().anyMatch(branch -> stopsRetry(branch, Entry::followsSuccess));
+        : tests.stream().anyMatch(test -> stopsRetry(test, Entry::followsSuccess));
   }
 
   /**

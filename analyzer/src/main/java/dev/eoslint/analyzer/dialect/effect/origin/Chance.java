@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.typestate.PathFact;
 import dev.eoslint.analyzer.ir.Expression;
@@ -37,6 +38,13 @@ public record Chance() implements PathFact {
         .generator()
         .filter(name -> name.toLowerCase(Locale.ROOT).contains("random"))
         .isPresent();
+  }
+
+  /** Returns whether an object has a field with a random part. */
+  public static boolean isInFieldOf(AbstractValue object, State state) {
+    return state.objects(object, Instance.class).stream()
+        .flatMap(instance -> instance.fields().values().stream())
+        .anyMatch(field -> isIn(field, state));
   }
 
   private static boolean draws(Invocation call) {

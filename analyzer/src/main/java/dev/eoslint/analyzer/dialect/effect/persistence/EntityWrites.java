@@ -228,7 +228,7 @@ public final class EntityWrites implements ThirdPartySemantics {
             () -> updates ? WriteDescription.unknown(Basis.CODE) : written.describe());
     if (write.operation() == WriteOperation.UNKNOWN
         && write.basis() == Basis.CODE
-        && (loaded.isOnlyOverwritten(entity, invocation)
+        && (loaded.isOnlyOverwritten(written.foundOrCreated().orElse(entity), invocation)
             || written
                 .sourceOfId()
                 .filter(row -> loaded.isOnlyCopied(row, entity, invocation))
@@ -237,7 +237,8 @@ public final class EntityWrites implements ThirdPartySemantics {
     }
     if (modified.isEmpty()
         && (isCalculatedFromRow(entity, store, invocation)
-            || loaded.mayDifferInRetry(entity, invocation))
+            || loaded.mayDifferInRetry(entity, invocation)
+            || copiesChangedCollection(entity, store, invocation))
         && WriteJudge.judge(write).repetition() == Effect.Repetition.SAME_END_STATE) {
       write = WriteDescription.unknown(Basis.CODE);
     }
@@ -286,6 +287,17 @@ public final class EntityWrites implements ThirdPartySemantics {
   private static boolean isCalculatedFromRow(AbstractValue entity, Store store, Invocation save) {
     return Computed.operandsOf(List.of(entity), save.state())
         .anyMatch(read -> read.column().isEmpty() && read.store().is(store));
+  }
+
+  /**
+   * Returns whether a new entity holds data of a row of its own store, in which a collection has
+   * changed.
+   */
+  private boolean copiesChangedCollection(AbstractValue entity, Store store, Invocation save) {
+    return !entity.alternatives().stream().anyMatch(each -> loaded.isTracked(each, save.state()))
+        && Checks.among(Sources.of(entity, save.state()), save.state()).stream()
+            .anyMatch(
+                read -> read.store().is(store) && reporter.ledger().hasChangedCollectionIn(read));
   }
 
   private AbstractValue delete(Target target, Optional<JavaType> entity, Invocation invocation) {

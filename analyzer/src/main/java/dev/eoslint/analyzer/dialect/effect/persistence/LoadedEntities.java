@@ -11,6 +11,7 @@ import dev.eoslint.analyzer.dialect.effect.guard.Write;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
 import dev.eoslint.analyzer.dialect.effect.origin.Chance;
+import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.AbstractValue.Opaque;
 import dev.eoslint.analyzer.engine.domain.Frame;
@@ -226,6 +227,7 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
       return;
     }
     assignment.state().addFact(new Modified(column));
+    reporter.ledger().branches().addChangeOfAmount(column, assignment);
     if (isDirtyChecked(assignment)) {
       reporter.happensUnless(
           () -> savedExplicitly.contains(column),
@@ -244,7 +246,10 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
     Write write =
         new Write(column.store(), Write.Kind.COLUMN, column.column(), Optional.empty(), Set.of());
     Check row = query(assignment.receiver().orElseThrow(), assignment.state()).orElseThrow();
-    if (row.kind() != Check.Kind.STATE_LOOKUP || !write.affects(row)) {
+    if (row.findsBy(column.column().orElseThrow())) {
+      // Only a value from the record can be the one that the row was found by.
+      return !ValueOrigins.of(assignment.arguments().get(0), assignment.state()).isOfRecord();
+    } else if (row.kind() != Check.Kind.STATE_LOOKUP || !write.affects(row)) {
       return row.kind() != Check.Kind.LOOKUP && row.kind() != Check.Kind.STATE_LOOKUP;
     }
     Optional<SelectedRows> selected = SelectedRows.of(row, assignment);

@@ -22,7 +22,10 @@ final class UniqueConstraints {
     List<Variable> fields = variablesOf(entity);
     Stream<List<String>> onFields =
         fields.stream()
-            .filter(field -> field.annotations().stream().anyMatch(UniqueConstraints::isUnique))
+            .filter(
+                field ->
+                    field.annotations().stream()
+                        .anyMatch(each -> isUnique(each) && appliesTo(each, field)))
             .map(field -> List.of(field.name()));
     Stream<List<String>> onClasses =
         entity.lineage().stream()
@@ -49,6 +52,13 @@ final class UniqueConstraints {
   static Optional<List<String>> fieldsOf(List<String> columns, TypeSymbol entity) {
     return Optional.of(fieldsNamed(columns, entity))
         .filter(fields -> !fields.isEmpty() && fields.size() == columns.size());
+  }
+
+  /** Returns false for a {@code @JoinColumn} without an association, which Hibernate ignores. */
+  private static boolean appliesTo(Annotation annotation, Variable field) {
+    return !annotation.simpleName().equals("JoinColumn")
+        || field.hasAnnotation("OneToOne")
+        || field.hasAnnotation("ManyToOne");
   }
 
   private static boolean isUnique(Annotation annotation) {

@@ -128,6 +128,42 @@ final class WrittenEntity {
         : Optional.empty();
   }
 
+  /**
+   * Returns the loaded row, if the entity is either that or a new object which the same lookup will
+   * find in a retry. The new object must hold a stable value for each criterion in the finder's
+   * name.
+   */
+  Optional<AbstractValue> foundOrCreated() {
+    State state = invocation.state();
+    List<AbstractValue> rows =
+        entity.alternatives().stream().filter(AbstractValue.Opaque.class::isInstance).toList();
+    if (persists || rows.size() != 1 || instances.isEmpty() || lacksKey()) {
+      return Optional.empty();
+    }
+    return Checks.among(rows.get(0).sources(), state).stream()
+        .reduce((earlier, later) -> later)
+        .filter(query -> query.store().is(table()) && query.call().contains("By"))
+        .map(
+            query -> query.call().substring(query.call().indexOf("By") + 2).split("And(?=\\p{Lu})"))
+        .filter(criteria -> Stream.of(criteria).allMatch(this::isGivenAgain))
+        .map(any -> rows.get(0));
+  }
+
+  /** Returns whether each new object has this property, with a value that a retry has too. */
+  private boolean isGivenAgain(String property) {
+    return instances.stream()
+        .allMatch(
+            instance ->
+                instance.fields().entrySet().stream()
+                    .filter(field -> field.getKey().equalsIgnoreCase(property))
+                    .map(field -> ValueOrigins.of(field.getValue(), invocation.state()))
+                    .anyMatch(
+                        value ->
+                            !value.parts().isEmpty()
+                                && !value.isUntraced()
+                                && !value.changesOnRetry()));
+  }
+
   List<String> keyFields() {
     return Stream.concat(
             mapping.identifierField().stream(), mapping.uniqueKeys().stream().flatMap(List::stream))
