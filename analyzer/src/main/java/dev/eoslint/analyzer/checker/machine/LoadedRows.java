@@ -127,7 +127,7 @@ final class LoadedRows {
   }
 
   /**
-   * Returns whether a setter that can change a loaded entity is called on a new one, as in a
+   * Returns whether a setter is called on a new entity, and so stores nothing yet, as in a
    * find-or-create.
    */
   static boolean setsNewObject(Step.Access access, LibraryCall call) {

@@ -227,7 +227,7 @@ public record Step(Site site, List<CallStep> path, String name, boolean lazy, Ac
    */
   public record Write(String store, Change change, boolean bySetter) {
 
-    /** Creates a change that a call of the store makes. */
+    /** Creates a write that an explicit call makes, and not dirty checking. */
     public Write(String store, Change change) {
       this(store, change, /* bySetter= */ false);
     }

@@ -120,7 +120,7 @@ final class EffectItems {
 
   /**
    * Returns the item of an effect, unless it has passed and its duplicate check may keep a retry
-   * from finishing the record. The effects behind one such check share one item.
+   * from finishing the record. The effects after one such check share one item.
    */
   private CheckedItem unlessRetryStops(CheckedItem item, Effect effect) {
     Optional<IdempotencyEvidence> check =

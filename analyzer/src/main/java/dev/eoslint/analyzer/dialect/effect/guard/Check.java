@@ -92,7 +92,7 @@ public record Check(
         && (hidesCriteria || words.contains(field) || (!finder && IdempotencyNames.isStatus(name)));
   }
 
-  /** Returns whether it is a lookup by key whose finder is named after this field alone. */
+  /** Returns whether this lookup selects by {@code field} alone, as {@code findByToken} does. */
   public boolean findsBy(String field) {
     return kind == Kind.LOOKUP && Words.joined(call).endsWith("by" + Words.joined(field));
   }

@@ -40,14 +40,16 @@ record Guard(Check check, Site condition, boolean taken, Optional<Boolean> found
         && check.column().equals(other.check.column());
   }
 
-  /** Returns whether it holds if no row has some status, which a new row need not have either. */
+  /**
+   * Returns whether a lookup by status may have found no row here. It may then miss a new row too.
+   */
   boolean missesState() {
     return check.kind() == Check.Kind.STATE_LOOKUP
         && check.column().isEmpty()
         && !found.orElse(false);
   }
 
-  /** Returns whether it holds if a row exists, whatever the row contains. */
+  /** Returns whether this is the branch on which the lookup has found a row. */
   boolean findsRow() {
     return check.column().isEmpty() && found.orElse(false);
   }

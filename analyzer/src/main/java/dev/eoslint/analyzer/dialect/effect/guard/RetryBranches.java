@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * has changed that state. A write that is harmless to repeat proves nothing there.
  */
 public final class RetryBranches {
-  /** One outcome of a condition on what a check has read. */
+  /** The true or the false branch of a condition that tests the result of a lookup. */
   private record Branch(Site check, List<CallStep> path, Site condition, boolean taken) {
     static Branch of(Guard guard) {
       return new Branch(
@@ -34,7 +34,7 @@ public final class RetryBranches {
     }
   }
 
-  /** A write that falsifies a condition, with all branches that lead to it. */
+  /** A write after which a condition is false in a retry, and the conditions before that write. */
   private record Reversal(Site site, List<Guard> guards) {}
 
   /** A call on a branch, and whether it does harm if it runs once more. */
@@ -50,7 +50,7 @@ public final class RetryBranches {
   /** The columns that some path calculates from their old value. */
   private final Set<Check> amounts = new HashSet<>();
 
-  /** Records the write at {@code site}, to which {@code guards} lead. */
+  /** Records which of the conditions before a write, its {@code guards}, it may make false. */
   void addWrite(Write write, Site site, List<Guard> guards) {
     if (write.kind() == Write.Kind.DELETE) {
       deletes.add(site);
@@ -76,7 +76,7 @@ public final class RetryBranches {
         Checks.guardsOf(assignment));
   }
 
-  /** Returns whether the code changes what {@code read} has found by some amount. */
+  /** Returns whether {@code read} is of a column that the code increments or decrements. */
   public boolean isChangedAmount(Check read) {
     return amounts.contains(read);
   }

@@ -54,7 +54,10 @@ final class UniqueConstraints {
         .filter(fields -> !fields.isEmpty() && fields.size() == columns.size());
   }
 
-  /** Returns false for a {@code @JoinColumn} without an association, which Hibernate ignores. */
+  /**
+   * Returns whether an annotation takes effect on a field. {@code @JoinColumn} needs an
+   * association.
+   */
   private static boolean appliesTo(Annotation annotation, Variable field) {
     return !annotation.simpleName().equals("JoinColumn")
         || field.hasAnnotation("OneToOne")
