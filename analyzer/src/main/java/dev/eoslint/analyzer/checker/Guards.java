@@ -22,7 +22,6 @@ import java.util.Set;
  */
 final class Guards {
   private final ScenarioRunner runner;
-  private final Map<BranchChoices, Site> rejections = new HashMap<>();
   private final Map<BranchChoices, Map<Step, Guard>> byRoute = new HashMap<>();
 
   /**
@@ -101,15 +100,6 @@ final class Guards {
         : store.substring(0, Math.max(0, store.indexOf(':')));
   }
 
-  /**
-   * Returns the write whose row makes a redelivery throw at a lookup, so that it never gets to the
-   * sends of the first run.
-   */
-  Optional<Site> rejectionOn(BranchChoices route) {
-    byRoute.computeIfAbsent(route, this::guardsOn);
-    return Optional.ofNullable(rejections.get(route));
-  }
-
   private Map<Step, Guard> guardsOn(BranchChoices route) {
     Scenario alone = runner.alone(route);
     Run first = runner.run(alone);
@@ -126,19 +116,18 @@ final class Guards {
             check ->
                 History.counts(first.events(), 1).keySet().stream()
                     .filter(step -> !repeated.contains(step))
-                    .forEach(
-                        step -> found.put(step, new Guard(check.site(), markOf(check, first)))));
-    if (second.shows(Run.Trait.LISTENER_THREW)
-        && !first.shows(Run.Trait.LISTENER_THREW)
-        && found.keySet().stream().anyMatch(step -> step.action() instanceof Step.Send)) {
-      again.stream()
-          .filter(History.is(RunEvent.Kind.FOUND))
-          .reduce((earlier, later) -> later)
-          .filter(lookup -> lookup.step() != null && !lookup.step().isWork())
-          .map(RunEvent::other)
-          .ifPresent(write -> rejections.put(route, write));
-    }
+                    .forEach(step -> found.put(step, guardOf(step, check, again, first))));
     return found;
+  }
+
+  /** Returns the first check of a redelivery, unless the step was reached and met its own row. */
+  private static Guard guardOf(Step step, RunEvent firstCheck, List<RunEvent> again, Run first) {
+    RunEvent check =
+        again.stream()
+            .filter(History.is(RunEvent.Kind.FOUND, 1, step))
+            .findFirst()
+            .orElse(firstCheck);
+    return new Guard(check.site(), markOf(check, first));
   }
 
   private static Optional<Step> markOf(RunEvent check, Run first) {

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Examines each run that the {@link ModelChecker} tries, and builds the {@link Result} of the
@@ -53,7 +54,7 @@ final class Judge {
   private final Set<Site> skipsMalformed = new TreeSet<>();
   private final Set<Step> standIns = new HashSet<>();
   private final Set<Site> holding = new TreeSet<>();
-  private final Set<Site> rejecting = new TreeSet<>();
+
   private final Map<String, Run.Insert> inserts = new TreeMap<>();
   private final List<BranchChoices> routes = new ArrayList<>();
   private boolean commits;
@@ -79,6 +80,9 @@ final class Judge {
                 each.cause() == Cause.INVERTED_CHECK
                     && routes.stream()
                         .anyMatch(route -> guards.skipsWorkAfter(each.site(), route)));
+    SecondRuns retried =
+        new SecondRuns(runner, runner.isTransactional() && !runner.isSpent() ? routes : List.of());
+    retried.violations().forEach(this::addUnlessKnown);
     return new Result(
         List.copyOf(violations.values()),
         doubts,
@@ -92,7 +96,25 @@ final class Judge {
         skipsMalformed,
         standIns,
         holding,
-        rejecting);
+        retried.open().stream().filter(each -> skipsOf(each.call()).findAny().isEmpty()).toList());
+  }
+
+  /**
+   * Adds the violation of a retry, unless a run with faults has proven that a check skips its send.
+   */
+  private void addUnlessKnown(Violation violation) {
+    List<Violation> known = skipsOf(violation.step()).toList();
+    if (known.stream().allMatch(each -> each.doubt().isPresent())) {
+      violations.values().removeAll(known);
+      violations.put(List.of(violation.cause(), violation.site(), violation.step()), violation);
+    }
+  }
+
+  private Stream<Violation> skipsOf(Step send) {
+    return violations.values().stream()
+        .filter(
+            each ->
+                each.cause() == Cause.MARKED_EARLY && each.isOfSend() && each.step().equals(send));
   }
 
   boolean withinBudget() {
@@ -126,9 +148,7 @@ final class Judge {
             .forEach(refusal -> doubts.putIfAbsent(refusal.site(), Run.Doubt.PART_REFUSED));
       }
     }
-    if (runner.consumes() && run.events().stream().anyMatch(Judge::isWrite)) {
-      guards.rejectionOn(scenario.route()).ifPresent(rejecting::add);
-    }
+
     run.inserts().forEach((store, insert) -> inserts.merge(store, insert, Run.Insert::or));
     for (RunEvent event : run.events()) {
       Step step = event.step();
@@ -142,12 +162,6 @@ final class Judge {
             .ifPresent(guard -> guarded.put(step, guard.check()));
       }
     }
-  }
-
-  private static boolean isWrite(RunEvent event) {
-    return event.kind() == RunEvent.Kind.DONE
-        && event.step() != null
-        && event.step().action() instanceof Step.Access;
   }
 
   void judge(Scenario scenario, Run run) {

@@ -273,11 +273,27 @@ final class Losses {
             > history.last(0, end, History.is(Kind.DELIVERED, record));
   }
 
+  /**
+   * Returns whether a handler that no failure has led to sends to a topic of the usual output, as
+   * one for a duplicate does. That keeps no record for later.
+   */
+  private boolean onlyAnswersAgain(RunEvent done, History history) {
+    int end = history.events().lastIndexOf(done);
+    int delivered = history.last(0, end, History.is(Kind.DELIVERED, done.records()));
+    return Objects.requireNonNull(done.step()).action() instanceof Step.Send again
+        && history.first(delivered, end, History.is(Kind.FAILED)) < 0
+        && runner.expect(scenario.routeOf(done.records())).counts().keySet().stream()
+            .anyMatch(
+                step ->
+                    step.action() instanceof Step.Send usual
+                        && usual.topic().equals(again.topic()));
+  }
+
   private boolean replaces(Step other, Step missing, RunEvent done, History history) {
     return !releases(other)
         && runner.keepsRecord(other)
-        && (done.detail() == Detail.IN_HANDLER
-            || continuesHandler(done, history)
+        && (((done.detail() == Detail.IN_HANDLER || continuesHandler(done, history))
+                && !onlyAnswersAgain(done, history))
             || (missing.action() instanceof Step.Send send
                 ? other.action() instanceof Step.Send instead
                     && instead.topic().equals(send.topic())

@@ -24,7 +24,7 @@ import java.util.Set;
  * @param skipsMalformed the handlers that end the failure of a record that cannot be parsed
  * @param standIns the lost sends that only a failure of other work leads to
  * @param holding the calls that some run has seen put a record into a collection
- * @param rejecting the writes that make a redelivery of their record throw before its sends
+ * @param openRetries the ways in which a retry may differ from the first run, without proof
  */
 public record Result(
     List<Violation> violations,
@@ -39,7 +39,7 @@ public record Result(
     Set<Site> skipsMalformed,
     Set<Step> standIns,
     Set<Site> holding,
-    Set<Site> rejecting) {
+    List<Divergence> openRetries) {
   /** The attempts of a call, and the waits between them as far as they are known. */
   public record Retries(int attempts, long backOffMillis) {}
 }

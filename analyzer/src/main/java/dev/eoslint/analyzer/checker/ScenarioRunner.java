@@ -98,6 +98,19 @@ final class ScenarioRunner {
         .isEmpty();
   }
 
+  /** Returns whether the offsets of the records commit in a Kafka transaction. */
+  boolean isTransactional() {
+    return consumes()
+        && (program.container().filter(Container::transactional).isPresent()
+            || runs.values().stream()
+                .anyMatch(
+                    run ->
+                        run.events().stream()
+                            .anyMatch(
+                                History.is(RunEvent.Kind.PASSED)
+                                    .and(History.with(RunEvent.Detail.IN_KAFKA_TRANSACTION)))));
+  }
+
   boolean isBatchListener() {
     return consumes() && !isTask() && program.container().filter(Container::batch).isPresent();
   }

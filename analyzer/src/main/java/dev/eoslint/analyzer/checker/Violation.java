@@ -71,6 +71,10 @@ public record Violation(
     NOT_REWOUND,
     /** The check at the site finds the mark of {@code other}, which precedes the work. */
     MARKED_EARLY,
+    /** The call at the site meets the write at {@code other}, and each retry throws. */
+    RETRY_THROWS,
+    /** The same, and the retry publishes another outcome. */
+    OTHER_OUTCOME,
     /** Different records, or parts of one, have the same key. */
     SHARED_KEY,
     /** The check lets only a repetition pass. */
@@ -93,6 +97,11 @@ public record Violation(
     /** Returns whether the work is never begun, although nothing has failed. */
     public boolean skips() {
       return this == UNPROCESSED || this == REFUSED;
+    }
+
+    /** Returns whether a retry goes another way because of what the first attempt has stored. */
+    public boolean divertsRetry() {
+      return this == MARKED_EARLY || this == RETRY_THROWS || this == OTHER_OUTCOME;
     }
 
     public boolean loses() {

@@ -52,11 +52,12 @@ public final class CallMeanings {
   public record UnsavedChange(Place place, Site query, boolean certain) {}
 
   /**
-   * An insert that a unique key rejects in a retry, and whose table the code has not read.
+   * An insert that a unique key rejects if a retry gets to it.
    *
    * @param marksEvent whether its key is there to reject a known event
+   * @param afterLookup whether the code has read its table, and so may avoid it
    */
-  public record UncheckedInsert(Rejection rejection, boolean marksEvent) {}
+  public record UncheckedInsert(Rejection rejection, boolean marksEvent, boolean afterLookup) {}
 
   CallMeanings(Recording recording) {
     this.recording = recording;

@@ -146,9 +146,7 @@ public final class FlowFacts {
                             .filter(
                                 each ->
                                     each.accepted()
-                                        || each.kind() == IdempotencyEvidence.Kind.MISSING_ROW
-                                        || each.kind() == IdempotencyEvidence.Kind.OTHER_BRANCH
-                                        || each.kind() == IdempotencyEvidence.Kind.OTHER_SENDS),
+                                        || each.kind() == IdempotencyEvidence.Kind.MISSING_ROW),
                         shown.getValue().stream())
                     .distinct()
                     .toList())

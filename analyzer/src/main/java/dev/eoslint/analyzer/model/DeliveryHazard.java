@@ -252,6 +252,10 @@ public sealed interface DeliveryHazard {
       MARKED_EARLY,
       /** As {@link #MARKED_EARLY}, where the work is the send at the site. */
       SEND_SKIPPED,
+      /** As {@link #SEND_SKIPPED}, where each retry throws. */
+      RETRY_THROWS,
+      /** As {@link #SEND_SKIPPED}, where the retry publishes another outcome. */
+      OTHER_OUTCOME,
       SHARED_KEY,
       INVERTED_CHECK,
       /** A notification or an unknown call is lost, while the main work of its record is not. */

@@ -121,8 +121,8 @@ public record Grounds(
     UNKNOWN_CONDITION,
     /** No failure was tried at a call. */
     UNREACHED_CALL,
-    /** A write makes the retry of its record throw. */
-    REJECTED_RETRY,
+    /** What the first run has stored may lead its retry another way. */
+    DIVERGENT_RETRY,
     /** The run asked for no finding that a search of the pipeline could give. */
     NOT_SEARCHED
   }

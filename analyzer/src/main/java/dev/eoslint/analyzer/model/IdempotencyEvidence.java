@@ -91,10 +91,6 @@ public record IdempotencyEvidence(
     /** Never accepted: a retry fails on a unique key in spite of the handler at the site. */
     FUTILE_HANDLER,
     /** Never accepted: the write only updates, and the lookup at the site has found no row. */
-    MISSING_ROW,
-    /** Never accepted: the lookup at the site may lead a retry to other writes. */
-    OTHER_BRANCH,
-    /** Never accepted: the lookup at the site may lead a retry to other sends, or to none. */
-    OTHER_SENDS
+    MISSING_ROW
   }
 }

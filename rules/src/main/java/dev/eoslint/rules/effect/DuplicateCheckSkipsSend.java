@@ -15,6 +15,7 @@ import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.rules.hazard.HarmTexts;
 import dev.eoslint.rules.hazard.ProvenHarms;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +43,11 @@ public final class DuplicateCheckSkipsSend implements Rule {
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
-    return new ProvenHarms(application, ProvenHarm.Kind.SEND_SKIPPED)
+    return new ProvenHarms(
+            application,
+            ProvenHarm.Kind.SEND_SKIPPED,
+            ProvenHarm.Kind.RETRY_THROWS,
+            ProvenHarm.Kind.OTHER_OUTCOME)
         .problems(harm -> inPipelines(harm, application));
   }
 
@@ -56,7 +61,7 @@ public final class DuplicateCheckSkipsSend implements Rule {
               transaction ->
                   guardedSends(transaction.actions(), harm.site())
                       .filter(send -> isMarkedFirst(send, transaction))
-                      .map(send -> inTransaction(send, transaction))
+                      .map(send -> inTransaction(harm, send, transaction))
                       .forEach(problems::add));
       guardedSends(pipeline.actions(), harm.site())
           .filter(send -> send.order() == GuardedSend.Order.BEFORE_SEND)
@@ -85,7 +90,14 @@ public final class DuplicateCheckSkipsSend implements Rule {
     };
   }
 
-  private static Problem inTransaction(GuardedSend send, TransactionScope transaction) {
+  private static Problem inTransaction(
+      ProvenHarm harm, GuardedSend send, TransactionScope transaction) {
+    if (harm.kind() != ProvenHarm.Kind.SEND_SKIPPED) {
+      return HarmTexts.problem(harm)
+          .withRelated(send.mark(), "commits before Kafka")
+          .withRelated(transaction.begin(), transaction.kind().phrase())
+          .withPath(send.path());
+    }
     return problem(send)
         .withWhy(
             "The record is marked as processed before Kafka commits. After an abort, the retry"

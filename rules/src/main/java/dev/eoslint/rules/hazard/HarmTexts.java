@@ -5,7 +5,7 @@ import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Severity;
 
 /** Describes each kind of harm in words that fit any framework. */
-final class HarmTexts {
+public final class HarmTexts {
 
   private static final String NEVER_AGAIN =
       "The record is never read again, so an outage loses every record that fails during it.";
@@ -17,7 +17,7 @@ final class HarmTexts {
 
   private HarmTexts() {}
 
-  static Problem problem(ProvenHarm harm) {
+  public static Problem problem(ProvenHarm harm) {
     String send = harm.topic().isEmpty() ? "Send" : "Send to '%s'".formatted(harm.topic());
     return switch (harm.kind()) {
       case EARLY_COMMIT ->
@@ -164,6 +164,20 @@ final class HarmTexts {
               "The record is marked as processed before the send is permanent, so after a failure the output is lost.",
               "Apply the duplicate check only to the writes outside Kafka, and send on every delivery.",
               "checks for a duplicate");
+      case RETRY_THROWS ->
+          at(
+              harm,
+              "A retry throws on what the first attempt has stored, so this send never commits.",
+              "The store commits before Kafka. After an abort, every retry fails in the same way, and the output is lost.",
+              "If the record has been applied already, skip its writes and send the same outcome again, instead of throwing.",
+              "meets what the first attempt has stored");
+      case OTHER_OUTCOME ->
+          at(
+              harm,
+              "A retry publishes another outcome than the first attempt.",
+              "The store commits before Kafka. After an abort, the retry meets what is stored, and only its outcome reaches consumers.",
+              "Store the outcome under the event's id with the writes. If that id is known, skip the writes and send the stored outcome again.",
+              "meets what the first attempt has stored");
       case SHARED_KEY ->
           at(
               harm,

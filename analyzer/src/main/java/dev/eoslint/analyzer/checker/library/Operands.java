@@ -106,8 +106,8 @@ public final class Operands {
   static Val key(Val value) {
     if (value instanceof Num number) {
       return Num.constant(number.value());
-    } else if (value instanceof Data data && data.is(Data.FILLED)) {
-      return data.without(Data.FILLED);
+    } else if (value instanceof Data data && data.is(Data.FILLED | Data.STALE | Data.REWRITTEN)) {
+      return data.without(Data.FILLED | Data.STALE | Data.REWRITTEN);
     }
     return value instanceof Entry entry
         ? new Entry(key(entry.key()), key(entry.value()), null)

@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.checker.program.Routine;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.Failure;
+import dev.eoslint.analyzer.checker.value.Ingredient;
 import dev.eoslint.analyzer.checker.value.PendingResult;
 import dev.eoslint.analyzer.checker.value.Publisher;
 import dev.eoslint.analyzer.checker.value.Thrown;
@@ -82,7 +83,21 @@ final class Calls {
             : statement && step == null && holder.records() == 0 && data.records() != 0)) {
       int traits = holder.traits() | (data.records() == holder.records() ? 0 : Data.BULK);
       at.variables.put(
-          local.name(), new Data(data.records(), data.fields(), traits, holder.symbol()));
+          local.name(),
+          new Data(
+              data.records(),
+              data.fields(),
+              traits | (data.traits() & Data.STALE),
+              holder.symbol(),
+              data.madeOf()));
+    } else if (statement
+        && step == null
+        && result instanceof Data data
+        && call.receiver() instanceof Data holder
+        && op.receiver() instanceof Op.Local local
+        && !holder.is(Data.ANSWER)
+        && op.method().startsWith("set")) {
+      at.variables.put(local.name(), holder.madeOf(data.madeOf()));
     }
   }
 
@@ -182,6 +197,8 @@ final class Calls {
       return Optional.of(advised(call));
     } else if (receiver instanceof Failure failure) {
       return Optional.of(ofFailure(failure, method));
+    } else if (receiver instanceof WriteResult written) {
+      return Optional.of(written.answer(method));
     } else if (receiver instanceof Response response) {
       return Optional.of(response.answer(method));
     } else if (steps.connection != null
@@ -326,7 +343,7 @@ final class Calls {
     Data result =
         receiver != null && call.arguments().isEmpty() && !isConversion(op.method())
             ? Data.select(receiver, op.method())
-            : call.derived();
+            : derivedBy(call);
     for (Val argument : call.arguments()) {
       if (argument instanceof Closure closure) {
         Val made =
@@ -361,6 +378,12 @@ final class Calls {
               callBack(callback, op, () -> machine.routines.enter(callback, self, data)));
     }
     return result;
+  }
+
+  private static Data derivedBy(LibraryCall call) {
+    return LibraryName.ARITHMETIC_METHOD.matches(call.method())
+        ? call.derived().calculated()
+        : call.derived().adding(new Ingredient.Code(call.type(), call.method()));
   }
 
   /** An unknown call whose result is used may only compute, and then its timing does not matter. */

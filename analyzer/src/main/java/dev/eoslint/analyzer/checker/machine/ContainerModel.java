@@ -258,6 +258,7 @@ final class ContainerModel {
         // The transaction of a topology aborts in a rebalance, and the process goes on.
         machine.mayThrow(Fault.Kind.THROWS, output, records, List.of(Exceptions.KAFKA));
       }
+      Output.note(output, List.of(result), machine);
       machine.done(output, records, false);
     }
   }

@@ -23,6 +23,7 @@ final class Decisions {
   private final Machine machine;
   private final Map<Long, Boolean> usual = new HashMap<>();
   private final Map<Long, Boolean> latest = new HashMap<>();
+  private final Map<Data, Boolean> answers = new HashMap<>();
   private final Map<Long, Site> permits = new HashMap<>();
 
   Decisions(Machine machine) {
@@ -35,6 +36,24 @@ final class Decisions {
       return data.is(Data.YES | Data.NO) ? data.is(Data.YES) : null;
     }
     return !value.equals(Val.FALSE) && !value.equals(Val.NULL);
+  }
+
+  /**
+   * Returns the truth of {@code value}, also where this run has chosen it for the same data of a
+   * record; {@code null} if it is not known.
+   */
+  @Nullable Boolean settled(Val value) {
+    Boolean known = known(value);
+    if (known != null || !(value instanceof Data data)) {
+      return known;
+    }
+    Boolean taken = answers.get(data.without(Data.NEGATED));
+    return taken == null ? null : taken != data.is(Data.NEGATED);
+  }
+
+  /** Notes a condition of which both arms have run, so that its throw has ended nothing. */
+  void noteUntriedThrow(Data condition, Site site) {
+    machine.run.untriedThrows.putIfAbsent(Run.Question.of(condition), site);
   }
 
   boolean decide(Val condition, Site site, boolean usualOutcome) {
@@ -65,6 +84,12 @@ final class Decisions {
       machine.log(RunEvent.Kind.REFUSED, permit, records);
     }
     latest.put(data.symbol(), taken);
+    if (data.records() != 0 && !data.is(Data.LOAD | Data.SIGNAL)) {
+      answers.put(data.without(Data.NEGATED), taken);
+    }
+    if (data.is(Data.STALE | Data.CHANGED)) {
+      machine.run.askedOfStaleData.add(data.symbol());
+    }
     return taken != negated;
   }
 

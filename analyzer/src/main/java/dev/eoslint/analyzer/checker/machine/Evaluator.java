@@ -206,7 +206,7 @@ final class Evaluator {
         && number.origin() != Val.Origin.CONSTANT) {
       return other;
     }
-    return Data.of("either", condition, one, other).with(Data.PERHAPS);
+    return Data.of("either", condition.calculated(), one, other).with(Data.PERHAPS);
   }
 
   /** Of two results, the one that is not empty leads to the work that is to be searched. */
@@ -316,7 +316,7 @@ final class Evaluator {
           at);
     }
     Val condition = evaluate(choice.condition(), at);
-    Boolean known = Decisions.known(condition);
+    Boolean known = machine.decisions.settled(condition);
     known = known == null ? branch.decided() : known;
     known = known == null ? Response.outcomeAfterSuccess(choice.condition()) : known;
     return known == null
@@ -350,6 +350,9 @@ final class Evaluator {
       String firstExit = takeExit(condition, at);
       Val second = evaluate(choice.otherwise(), at);
       String secondExit = takeExit(condition, at);
+      if ("throw".equals(firstExit) != "throw".equals(secondExit)) {
+        machine.decisions.noteUntriedThrow(condition, choice.branch().site());
+      }
       if (firstExit != null && secondExit != null) {
         at.exit = firstExit.equals("throw") ? secondExit : firstExit;
       }

@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.checker.value.Aggregate;
 import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.Val;
 import dev.eoslint.analyzer.model.Site;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -31,6 +32,7 @@ final class Heap {
   private final Set<Val> drained = Collections.newSetFromMap(new IdentityHashMap<>());
   private final IdentityHashMap<Val, Slot> signals = new IdentityHashMap<>();
 
+  private final Map<String, Val> assignedToRecord = new HashMap<>();
   private final Map<Val, Site> stored = new HashMap<>();
 
   /**
@@ -121,10 +123,22 @@ final class Heap {
     hashesOfChanges.merge(records, Map.entry(field, symbol).hashCode() - replaced, Integer::sum);
   }
 
+  /** Notes a value that the code puts into the payload that it has received. */
+  void assignToRecord(String field, Val value) {
+    assignedToRecord.put(field, value);
+  }
+
+  Collection<Val> assignedToRecord() {
+    return assignedToRecord.values();
+  }
+
   void write(Val owner, Slot slot, Val value) {
     if (owner instanceof Data data && data.records() != 0) {
       machine.loadedRows.noteChange(data);
       noteChange(data.records(), slot.name(), Data.of("", value).symbol());
+      if ((data.fields() & Data.WHOLE) != 0) {
+        assignToRecord(slot.name(), value);
+      }
     }
     if (owner instanceof Data data && machine.loadedRows.isLoaded(data)) {
       machine.loadedRows.setColumn(data, slot, value);

@@ -5,7 +5,6 @@ import dev.eoslint.analyzer.checker.value.Val;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * One of the rows that a record gets in a table, such as the debit and the credit of a transfer.
@@ -26,15 +25,22 @@ public record Insertion(Step call, Map<String, Val> texts) {
    */
   boolean mayBeFoundBy(Step finder, List<List<Val>> operands) {
     List<Val> asked = operands.stream().flatMap(List::stream).filter(Insertion::isText).toList();
-    String name = finder.name();
-    String criteria = name.contains("By") ? name.substring(name.indexOf("By") + 2) : "";
+
     return texts.values().containsAll(asked)
-        || Stream.of(criteria.split("And"))
+        || criteriaOf(finder).stream()
             .flatMap(
                 criterion ->
                     texts.entrySet().stream()
                         .filter(column -> column.getKey().equalsIgnoreCase(criterion)))
             .allMatch(column -> asked.contains(column.getValue()));
+  }
+
+  /** Returns the properties that the name of a finder lists. */
+  static List<String> criteriaOf(Step finder) {
+    String name = finder.name();
+    return name.contains("By")
+        ? List.of(name.substring(name.indexOf("By") + 2).split("And"))
+        : List.of();
   }
 
   private static boolean isText(Val value) {

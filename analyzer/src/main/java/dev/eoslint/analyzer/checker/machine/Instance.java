@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.checker.machine;
 
 import dev.eoslint.analyzer.checker.program.Slot;
+import dev.eoslint.analyzer.checker.value.Ingredient;
 import dev.eoslint.analyzer.checker.value.Val;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,7 +11,7 @@ import java.util.Map;
  * An object of one of the project's classes that the simulated program has created, with the values
  * of its fields.
  */
-final class Instance implements Val.Composite {
+final class Instance implements Val.Composite, Ingredient.Typed {
   final List<String> types;
   final Val outer;
   final Map<String, Val> captured;
@@ -23,6 +24,11 @@ final class Instance implements Val.Composite {
     this.types = types;
     this.outer = outer;
     this.captured = captured;
+  }
+
+  @Override
+  public Ingredient.Type type() {
+    return new Ingredient.Type(types.isEmpty() ? "" : types.get(0));
   }
 
   @Override

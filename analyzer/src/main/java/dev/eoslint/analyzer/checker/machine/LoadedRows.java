@@ -2,16 +2,19 @@ package dev.eoslint.analyzer.checker.machine;
 
 import dev.eoslint.analyzer.checker.library.LibraryCall;
 import dev.eoslint.analyzer.checker.machine.Durable.Row;
+import dev.eoslint.analyzer.checker.machine.StoredColumns.Cell;
 import dev.eoslint.analyzer.checker.program.Routine;
 import dev.eoslint.analyzer.checker.program.Slot;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.checker.program.Step.Change;
 import dev.eoslint.analyzer.checker.value.Data;
+import dev.eoslint.analyzer.checker.value.Ingredient;
 import dev.eoslint.analyzer.checker.value.Val;
 import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.knowledge.library.LibraryTypes;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,6 +35,15 @@ final class LoadedRows {
   /** The columns of the loaded entities, as the code has set them. */
   private final Map<Durable.Key, Map<String, Val>> entities = new HashMap<>();
 
+  /** What had been written to each of those rows when it was loaded. */
+  private final Map<Durable.Key, Map<String, Cell>> cells = new HashMap<>();
+
+  /**
+   * What the code has assigned to each entity since it was loaded, which a later load of its table
+   * does not undo.
+   */
+  private final Map<Durable.Key, Map<Long, Map<String, Val>>> assigned = new HashMap<>();
+
   /** The records for which a transition has run since their delivery. */
   private int transitions;
 
@@ -48,7 +60,7 @@ final class LoadedRows {
   }
 
   /** Notes that {@code answer} is what a lookup has loaded from a store. */
-  void load(String store, Data answer, Optional<Row> row) {
+  void load(String store, Data answer, Optional<Row> row, Map<String, Cell> written) {
     loaded.put(answer.symbol(), store);
     if (Integer.bitCount(answer.records()) == 1) {
       Map<String, Val> columns = new HashMap<>(row.map(Row::columns).orElseGet(Map::of));
@@ -57,13 +69,25 @@ final class LoadedRows {
               value instanceof Data data && !data.is(Data.ANSWER | Data.PERHAPS)
                   ? data.with(Data.FILLED)
                   : value);
+      // A statement may have set a column after the entity was saved.
+      columns
+          .entrySet()
+          .removeIf(
+              column ->
+                  StoredColumns.cell(written, column.getKey())
+                      .filter(
+                          cell -> row.filter(saved -> saved.write().equals(cell.write())).isEmpty())
+                      .isPresent());
       entities.put(keyOf(store, answer), columns);
+      cells.put(keyOf(store, answer), written);
+      assigned.getOrDefault(keyOf(store, answer), new HashMap<>()).remove(answer.symbol());
     }
   }
 
   /** Returns a copy of the columns that a save of the entity under {@code key} writes. */
   Map<String, Val> columnsAt(Durable.Key key) {
     Map<String, Val> columns = new HashMap<>(entities.getOrDefault(key, Map.of()));
+    assigned.getOrDefault(key, Map.of()).values().forEach(set -> set.forEach(columns::putIfAbsent));
     columns.keySet().removeAll(unsaved);
     return columns;
   }
@@ -93,6 +117,7 @@ final class LoadedRows {
   }
 
   void noteDelivery(int records) {
+    assigned.keySet().removeIf(key -> (records & (1 << key.record())) != 0);
     transitions &= ~records;
     changed &= ~records;
   }
@@ -146,15 +171,27 @@ final class LoadedRows {
     if (set != null) {
       return set;
     }
-    if (!field.isTransient()) {
-      owners.put(Data.of(name, entity), entity);
+    String store = loaded.getOrDefault(entity.symbol(), "");
+    Optional<Cell> cell =
+        StoredColumns.cell(cells.getOrDefault(keyOf(store, entity), Map.of()), name)
+            .filter(any -> !field.isTransient() && entity.is(Data.REWRITTEN | Data.STALE));
+    Optional<Val> constant = cell.flatMap(Cell::constant);
+    if (constant.isPresent()) {
+      return constant.get();
     }
-    Row row =
-        machine.lookups.read(
-            keyOf(loaded.getOrDefault(entity.symbol(), ""), entity), machine.durable);
+    Data read =
+        Data.of(name, entity).without(Data.STALE).madeOf(new Ingredient.Column(store, name));
+    Data column =
+        cell.isPresent()
+            ? read.with(Data.STALE).madeOf(new Ingredient.Calculated(new Ingredient.Row(store)))
+            : read;
+    if (!field.isTransient()) {
+      owners.put(column, entity);
+    }
+    Row row = machine.lookups.read(keyOf(store, entity), machine.durable);
     return entity.is(Data.YES) && row != null && (row.fields() & Data.fieldOf(name)) != 0
-        ? Data.of(name, entity).withFields(Data.fieldOf(name)).with(Data.COPY)
-        : Data.of(name, entity);
+        ? column.withFields(Data.fieldOf(name)).with(Data.COPY)
+        : column;
   }
 
   /**
@@ -232,6 +269,11 @@ final class LoadedRows {
       unsaved.add(field.name());
     }
     columnsOf(entity).put(field.name(), value);
+    assigned
+        .computeIfAbsent(
+            keyOf(loaded.getOrDefault(entity.symbol(), ""), entity), key -> new LinkedHashMap<>())
+        .computeIfAbsent(entity.symbol(), symbol -> new HashMap<>())
+        .put(field.name(), value);
   }
 
   private Map<String, Val> columnsOf(Data entity) {

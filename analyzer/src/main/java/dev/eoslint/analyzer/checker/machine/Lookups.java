@@ -3,14 +3,19 @@ package dev.eoslint.analyzer.checker.machine;
 import dev.eoslint.analyzer.checker.library.LibraryCall;
 import dev.eoslint.analyzer.checker.library.Values;
 import dev.eoslint.analyzer.checker.machine.Durable.Row;
+import dev.eoslint.analyzer.checker.machine.StoredColumns.Cell;
 import dev.eoslint.analyzer.checker.program.Container.Commit;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.checker.program.Step.Change;
+import dev.eoslint.analyzer.checker.program.WriteDetails;
 import dev.eoslint.analyzer.checker.value.Aggregate;
 import dev.eoslint.analyzer.checker.value.Data;
+import dev.eoslint.analyzer.checker.value.Ingredient;
 import dev.eoslint.analyzer.checker.value.Val;
 import dev.eoslint.analyzer.checker.value.Val.Rec;
 import dev.eoslint.analyzer.knowledge.names.Guess;
+import dev.eoslint.analyzer.model.FailureDomain;
+import dev.eoslint.analyzer.model.Site;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,13 +71,17 @@ final class Lookups {
                 .toList()));
   }
 
+  /** Returns the answer of a lookup, or of a write that says whether it has changed anything. */
   Val check(Step.Check check, Step step, Data key, List<List<Val>> rows, Durable state) {
     Data answer =
         new Data(
             key.records(),
             key.fields() & ~Data.WHOLE,
             Data.ANSWER | (check.scalar() || check.claims() ? Data.SCALAR : 0),
-            step.site().hashCode());
+            step.site().hashCode(),
+            check.scalar() && check.returned().isEmpty()
+                ? null
+                : new Ingredient.Row(check.store()));
     Optional<Val.Partition> partition =
         rows.stream().findFirst().flatMap(row -> RowOperands.among(row, Val.Partition.class));
     if (key.records() == 0 && partition.isPresent()) {
@@ -90,18 +99,114 @@ final class Lookups {
             step,
             state,
             found -> check.byState() || mayMean(step, rows, found));
-    machine.loadedRows.load(check.store(), answer, row);
-    boolean gone = row.filter(found -> found.change() == Change.DELETE).isPresent();
+    Map<String, Cell> columns = columnsSeenBy(step, check.store(), key, state);
+    machine.loadedRows.load(check.store(), answer, row, columns);
     if (check.claims()) {
-      return answer.with(
-          row.isEmpty()
-                  || (gone
-                      && step.action() instanceof Step.Access own
-                      && own.write() != null
-                      && own.write().change() != Change.DELETE)
-              ? Data.YES
-              : Data.NO);
-    } else if (isWorkList(check, key) && hasMoved(step, key)) {
+      return answer.with(isFirstTime(step, row, columns) ? Data.YES : Data.NO);
+    }
+    Data found = answerOf(check, step, key, answer, row);
+    if (found.is(Data.NO)) {
+      return found;
+    } else if (!check.returned().isEmpty()) {
+      return valueOf(check, found, columns);
+    }
+    return byStatus(check, step, key, rows, columns)
+        .map(matches -> answer.with(matches ? Data.YES | Data.REWRITTEN : Data.NO))
+        .orElse(
+            columns.isEmpty()
+                ? found
+                : found.with(mayFindOthers(check, row, columns) ? Data.STALE : Data.REWRITTEN));
+  }
+
+  /**
+   * Returns the columns that have been written for the record of a call, which then counts as a
+   * sighting.
+   */
+  Map<String, Cell> columnsSeenBy(Step call, String store, Data key, Durable state) {
+    if (Integer.bitCount(key.records()) != 1
+        || (key.is(Data.RANDOM) && key.fields() == 0)
+        || isOfCopy(key)) {
+      return Map.of();
+    }
+    int record = Integer.numberOfTrailingZeros(key.records());
+    Row row = state.rows().get(new Durable.Key(store, record));
+    Map<String, Cell> columns = StoredColumns.read(store, record, state, machine.run.rowsRead);
+    if (columns.isEmpty() || (row != null && !matches(key, row))) {
+      return Map.of();
+    }
+    sights(call, columns.values().iterator().next().write());
+    return columns;
+  }
+
+  private void sights(Step call, Site write) {
+    if (machine.scenario.restart()) {
+      machine.run.sightings.add(new Run.Sighting(call, write, machine.run.events.size()));
+    }
+  }
+
+  /** Returns whether a write that tells if it has changed anything finds its work undone. */
+  private static boolean isFirstTime(Step step, Optional<Row> row, Map<String, Cell> columns) {
+    Step.Write own = step.action() instanceof Step.Access access ? access.write() : null;
+    boolean gone = row.filter(found -> found.change() == Change.DELETE).isPresent();
+    if (own == null || row.isEmpty()) {
+      return row.isEmpty();
+    } else if (own.change() == Change.DELETE) {
+      return !gone;
+    }
+    Set<String> assigned = own.details().columns().keySet();
+    return gone
+        || (!assigned.isEmpty()
+            && !assigned.contains(WriteDetails.ANY_COLUMN)
+            && (own.change() == Change.UPDATE
+                || !own.store().startsWith(FailureDomain.KEY_VALUE_STORE.name()))
+            && assigned.stream().noneMatch(name -> StoredColumns.cell(columns, name).isPresent()));
+  }
+
+  /** Returns the value of the one column that a lookup selects. */
+  private static Val valueOf(Step.Check check, Data answer, Map<String, Cell> columns) {
+    Optional<Cell> cell = StoredColumns.cell(columns, check.returned());
+    if (cell.isEmpty()) {
+      return answer.madeOf(new Ingredient.Column(check.store(), check.returned()));
+    }
+    return cell.flatMap(Cell::constant)
+        .filter(any -> !check.byState())
+        .orElse(answer.with(Data.STALE));
+  }
+
+  /**
+   * Returns whether the record's row meets a finder such as {@code findByIdAndStatus}, if a
+   * constant has been stored in that column. Only a row that was loaded and changed can cease to
+   * meet it.
+   */
+  private Optional<Boolean> byStatus(
+      Step.Check check, Step finder, Data key, List<List<Val>> rows, Map<String, Cell> columns) {
+    List<Val> asked =
+        rows.stream().flatMap(List::stream).filter(Val.Literal.class::isInstance).toList();
+    if (!check.byState() || asked.size() != 1 || key.fields() == 0 || isRelay()) {
+      return Optional.empty();
+    }
+    for (String criterion : Insertion.criteriaOf(finder)) {
+      Optional<Val> stored = StoredColumns.cell(columns, criterion).flatMap(Cell::constant);
+      if (stored.isPresent()
+          && (asked.contains(stored.get())
+              || check.marks().stream().anyMatch(criterion::equalsIgnoreCase))) {
+        return Optional.of(asked.contains(stored.get()));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * Returns whether a lookup may find a row that it has missed before the writes, or the reverse.
+   */
+  private static boolean mayFindOthers(
+      Step.Check check, Optional<Row> row, Map<String, Cell> columns) {
+    return columns.containsKey(WriteDetails.ANY_COLUMN) && (row.isEmpty() || check.byState());
+  }
+
+  private Data answerOf(Step.Check check, Step step, Data key, Data answer, Optional<Row> row) {
+    boolean gone = row.filter(found -> found.change() == Change.DELETE).isPresent();
+    if (isWorkList(check, key) && hasMoved(step, key)) {
       machine.run.traits.add(Run.Trait.MOVES_POSITION);
       return answer.with(Data.CHANGED);
     } else if (row.isEmpty()) {
@@ -190,6 +295,7 @@ final class Lookups {
         RunEvent.Detail by = same ? RunEvent.Detail.NONE : RunEvent.Detail.BY_OTHER_RECORD;
         machine.log(
             new RunEvent(RunEvent.Kind.FOUND, step.site(), key.records(), step, by, row.write()));
+        sights(step, row.write());
         return Optional.of(row);
       }
     }
@@ -237,6 +343,7 @@ final class Lookups {
   void noteInsert(Step.Access access, Step step, Step.@Nullable Write write) {
     if (write != null
         && write.change() != Change.UPDATE
+        && write.change() != Change.AMOUNT
         && write.change() != Change.DELETE
         && access.repetition() != Step.Repetition.ABSORBED
         && access.check() == null

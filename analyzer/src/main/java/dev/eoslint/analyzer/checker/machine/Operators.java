@@ -49,6 +49,9 @@ final class Operators {
   /** Returns the result of an operator whose value is not computed. */
   static Data symbolic(String operator, Val left, Val right) {
     Data result = Data.of(operator, left, right);
+    if (!operator.equals("+") || !(isText(left) || isText(right) || result.is(Data.AFFIXED))) {
+      result = result.calculated();
+    }
     if (result.is(Data.AFFIXED) && right instanceof Num) {
       return result.with(Data.NUMBERED);
     }

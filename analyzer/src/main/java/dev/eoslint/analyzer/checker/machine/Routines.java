@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.checker.program.Outline;
 import dev.eoslint.analyzer.checker.program.Routine;
 import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.Failure;
+import dev.eoslint.analyzer.checker.value.Ingredient;
 import dev.eoslint.analyzer.checker.value.Val;
 import dev.eoslint.analyzer.knowledge.library.Exceptions;
 import dev.eoslint.analyzer.model.Site;
@@ -221,7 +222,10 @@ final class Routines {
       List<Val> operands = operands(self, captured, arguments);
       if (Outlines.fits(outline, operands, machine)) {
         Activation opaque = new Activation(new HashMap<>(), self, true);
-        opaque.variables.put(Outline.OPERANDS, Data.of(routine.owner() + routine.name(), operands));
+        opaque.variables.put(
+            Outline.OPERANDS,
+            Data.of(routine.owner() + routine.name(), operands)
+                .adding(new Ingredient.Code(routine.owner(), routine.name())));
         return machine.evaluator.evaluate(outline.body(), opaque);
       }
     }

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.checker.machine;
 
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.checker.value.Data;
+import dev.eoslint.analyzer.checker.value.Ingredient;
 import dev.eoslint.analyzer.model.Site;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -33,6 +34,11 @@ public final class Run {
   final Map<Long, Choice> choices = new LinkedHashMap<>();
   final Set<Long> askedInHandlers = new HashSet<>();
   final Set<Long> askedWhenSteady = new HashSet<>();
+  final Set<Long> askedOfStaleData = new HashSet<>();
+  final Map<Question, Site> untriedThrows = new LinkedHashMap<>();
+  final List<Sighting> sightings = new ArrayList<>();
+  final List<Output> outputs = new ArrayList<>();
+  final Set<Ingredient> storedTypes = new HashSet<>();
   private final Map<FaultClass, List<Fault>> members = new HashMap<>();
   private final Map<Fault, List<Fault>> classes = new HashMap<>();
   final Set<Fault> possible = new LinkedHashSet<>();
@@ -54,6 +60,21 @@ public final class Run {
   Run(BranchChoices route) {
     this.route = route;
   }
+
+  /** A condition, and whether it tests data that the processing of its record may have changed. */
+  record Question(long symbol, boolean stale) {
+
+    static Question of(Data condition) {
+      return new Question(condition.symbol(), condition.is(Data.STALE | Data.CHANGED));
+    }
+  }
+
+  /**
+   * A call that has met what {@code write} has stored for its record.
+   *
+   * @param events the number of events before it
+   */
+  public record Sighting(Step call, Site write, int events) {}
 
   /** The durable state after the first {@code events} events, where a crash can strike. */
   public record Snapshot(int events, Durable state) {}
@@ -192,6 +213,39 @@ public final class Run {
       }
     }
     return true;
+  }
+
+  /** Returns the choices that {@code earlier} has not made for the same data. */
+  public List<Choice> choicesBeyond(Run earlier) {
+    return choices.values().stream()
+        .filter(
+            choice ->
+                !earlier.asks(choice.symbol())
+                    || (askedOfStaleData.contains(choice.symbol())
+                        && !earlier.askedOfStaleData.contains(choice.symbol())))
+        .toList();
+  }
+
+  /** Returns a condition under which it may throw, and that {@code earlier} has not met. */
+  public Optional<Site> untriedThrowBeyond(Run earlier) {
+    return untriedThrows.entrySet().stream()
+        .filter(each -> !earlier.untriedThrows.containsKey(each.getKey()))
+        .map(Map.Entry::getValue)
+        .findFirst();
+  }
+
+  public List<Sighting> sightings() {
+    return sightings;
+  }
+
+  /** Returns its sends, whether or not they have committed. A run with a fault keeps none. */
+  public List<Output> outputs() {
+    return outputs;
+  }
+
+  /** Returns the classes of the objects that it has given to a store. */
+  public Set<Ingredient> storedTypes() {
+    return storedTypes;
   }
 
   public boolean asksInHandler(long symbol) {

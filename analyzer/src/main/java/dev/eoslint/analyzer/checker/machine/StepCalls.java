@@ -56,6 +56,7 @@ final class StepCalls {
               List.of(step.site(), send, Data.of("", call.arguments())), key -> step);
       Step done = machine.thread.handlers > 0 && records != 0 ? same : step;
       machine.run.operands.put(List.of(done, records), call.derived().symbol());
+      Output.note(done, call.arguments(), machine);
       return machine.sends.send(send, done, records, call);
     } else if (action instanceof Step.Access access) {
       if ((access.repetition() == Step.Repetition.ADDS && machine.loadedRows.writesNothing(call))

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.checker.machine.Durable.Row;
 import dev.eoslint.analyzer.checker.program.AroundAdvice;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.checker.program.Step.Change;
+import dev.eoslint.analyzer.checker.program.WriteDetails;
 import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.Failure;
 import dev.eoslint.analyzer.checker.value.Thrown;
@@ -33,6 +34,7 @@ final class Stores {
   private final Machine machine;
 
   private final Map<Durable.Key, Set<Insertion>> insertedInDelivery = new HashMap<>();
+  private final Set<Step> deletedInDelivery = new HashSet<>();
   private Val requestKey = Val.NULL;
 
   Stores(Machine machine) {
@@ -87,6 +89,19 @@ final class Stores {
             ? operands
             : machine.lookups.check(access.check(), step, operands, rows, seenBy(transaction));
     if (step.isWork()) {
+      Step.Write write = access.write();
+      if (write != null) {
+        requireRow(write, step, operands, transaction);
+        result =
+            resultOf(
+                write,
+                step,
+                access.check() == null ? operands.without(Data.STALE) : result,
+                operands,
+                seenBy(transaction));
+      } else if (access.check() == null) {
+        result = operands.without(Data.STALE);
+      }
       write(access, step, operands, rows, transaction);
       if (transaction.isEmpty() && !access.failures().isEmpty()) {
         machine.mayThrow(
@@ -94,6 +109,43 @@ final class Stores {
       }
     }
     return access.returnsStatus() ? new Response(true, operands) : result;
+  }
+
+  /** Throws if a write needs its row, and an earlier one has deleted that. */
+  private void requireRow(
+      Step.Write write, Step step, Data key, Optional<Transaction> transaction) {
+    Optional<String> exception = write.details().ifMissing();
+    if (exception.isPresent()
+        && machine
+            .lookups
+            .find(
+                write.store(),
+                key,
+                step,
+                seenBy(transaction),
+                row -> row.change() == Change.DELETE && row.write().equals(step.site()))
+            .isPresent()
+        && deletedInDelivery.stream().noneMatch(step::equals)) {
+      transaction.ifPresent(open -> open.doomed = true);
+      List<String> types = new ArrayList<>(List.of(exception.get()));
+      types.addAll(Exceptions.lineage("DataAccessException"));
+      throw new Thrown(new Failure(types, Val.NULL));
+    }
+    exception.ifPresent(any -> deletedInDelivery.add(step));
+  }
+
+  private Val resultOf(Step.Write write, Step step, Val answer, Data operands, Durable state) {
+    WriteDetails details = write.details();
+    // A call such as getAndDelete is a lookup too, whose answer is known.
+    boolean looksUp =
+        step.action() instanceof Step.Access access
+            && access.check() != null
+            && !access.check().claims();
+    if (looksUp || details.answers().equals(WriteDetails.NONE.answers())) {
+      return answer;
+    }
+    boolean again = !machine.lookups.columnsSeenBy(step, write.store(), operands, state).isEmpty();
+    return new WriteResult(details.answers(), answer, operands.without(Data.STALE), again).value();
   }
 
   private Durable seenBy(Optional<Transaction> transaction) {
@@ -114,7 +166,13 @@ final class Stores {
     }
     for (Rec record : machine.scenario.input().among(operands.records())) {
       if (write != null && !machine.lookups.isOfCopy(operands)) {
-        changes.add(rowOf(write, step, record, operands, rows, seenBy(transaction)));
+        Map<String, Val> columns = columnsOf(write, record, rows);
+        if (write.change() != Change.AMOUNT) {
+          changes.add(rowOf(write, step, record, operands, columns, seenBy(transaction)));
+        }
+        changes.add(
+            StoredColumns.writing(
+                write, step.site(), record.index(), assignedBy(write, columns, rows)));
       }
     }
     for (List<Val> row : rows) {
@@ -167,23 +225,20 @@ final class Stores {
             && (operands.fields() & ~key.fields() & Data.ELEMENT) != 0);
   }
 
-  private UnaryOperator<Durable> rowOf(
-      Step.Write write, Step step, Rec record, Data operands, List<List<Val>> rows, Durable state) {
-    Durable.Key key = new Durable.Key(write.store(), record.index());
-    Row before = state.rows().get(key);
-    if (before != null
-        || write.change() == Change.INSERT_UNIQUE
-        || machine.run.rowsRead.contains(key)) {
-      // The row may be a mark, by which a handler or a retry can tell how far the work has got.
-      machine.startSection();
-    }
-    Map<String, Val> columns = machine.loadedRows.columnsAt(key);
+  /**
+   * Returns the fields of the entity that a write is given, or that the code has loaded from its
+   * store.
+   */
+  private Map<String, Val> columnsOf(Step.Write write, Rec record, List<List<Val>> rows) {
+    Map<String, Val> columns =
+        machine.loadedRows.columnsAt(new Durable.Key(write.store(), record.index()));
     machine.run.fieldsWalked += columns.size();
-    rows.stream()
-        .findFirst()
-        .flatMap(row -> RowOperands.among(row, Instance.class))
+    entityIn(rows)
         .ifPresent(
-            entity -> entity.fields.forEach((slot, value) -> columns.put(slot.name(), value)));
+            entity -> {
+              machine.run.storedTypes.add(entity.type());
+              entity.fields.forEach((slot, value) -> columns.put(slot.name(), value));
+            });
     columns
         .values()
         .removeIf(
@@ -193,6 +248,41 @@ final class Stores {
                     || value instanceof Val.Literal
                     || value instanceof Val.Num
                     || value instanceof Val.Offset));
+    return columns;
+  }
+
+  private static Optional<Instance> entityIn(List<List<Val>> rows) {
+    return rows.stream().findFirst().flatMap(row -> RowOperands.among(row, Instance.class));
+  }
+
+  /**
+   * Returns the fields that a write stores. Those of an object that was not followed may be any.
+   */
+  private Map<String, Val> assignedBy(
+      Step.Write write, Map<String, Val> columns, List<List<Val>> rows) {
+    if (!write.details().columns().isEmpty() || write.change() == Change.DELETE) {
+      return Map.of();
+    }
+    return write.bySetter() || entityIn(rows).isPresent() || machine.loadedRows.isAmong(rows)
+        ? columns
+        : Map.of(WriteDetails.ANY_COLUMN, Data.named("row"));
+  }
+
+  private UnaryOperator<Durable> rowOf(
+      Step.Write write,
+      Step step,
+      Rec record,
+      Data operands,
+      Map<String, Val> columns,
+      Durable state) {
+    Durable.Key key = new Durable.Key(write.store(), record.index());
+    Row before = state.rows().get(key);
+    if (before != null
+        || write.change() == Change.INSERT_UNIQUE
+        || machine.run.rowsRead.contains(key)) {
+      // The row may be a mark, by which a handler or a retry can tell how far the work has got.
+      machine.startSection();
+    }
     Set<Insertion> insertions = new HashSet<>(before == null ? Set.of() : before.insertions());
     if (write.change() == Change.INSERT_UNIQUE || write.change() == Change.PUT) {
       Insertion insertion = Insertion.of(step, columns);
@@ -236,6 +326,7 @@ final class Stores {
   }
 
   void noteDelivery(int records) {
+    deletedInDelivery.clear();
     insertedInDelivery.keySet().removeIf(key -> (records & (1 << key.record())) != 0);
   }
 

@@ -195,6 +195,7 @@ public record Step(Site site, List<CallStep> path, String name, boolean lazy, Ac
    * @param guards whether the processing writes what it reads, so that a condition on its result
    *     that cannot be computed is taken to go the other way for a repetition
    * @param marks the fields whose assignment changes what the code finds; empty if any write may
+   * @param returned the column or entry whose value it returns; empty for any other result
    */
   public record Check(
       String store,
@@ -203,7 +204,8 @@ public record Step(Site site, List<CallStep> path, String name, boolean lazy, Ac
       boolean scalar,
       String column,
       boolean guards,
-      Set<String> marks) {
+      Set<String> marks,
+      String returned) {
     public Check(
         String store,
         boolean claims,
@@ -211,7 +213,7 @@ public record Step(Site site, List<CallStep> path, String name, boolean lazy, Ac
         boolean scalar,
         String column,
         boolean guards) {
-      this(store, claims, byState, scalar, column, guards, Set.of());
+      this(store, claims, byState, scalar, column, guards, Set.of(), "");
     }
 
     /** Returns whether the table or key space is known, and not only the kind of system. */
@@ -225,11 +227,16 @@ public record Step(Site site, List<CallStep> path, String name, boolean lazy, Ac
    *
    * @param bySetter whether dirty checking makes it, so that it needs a loaded entity
    */
-  public record Write(String store, Change change, boolean bySetter) {
+  public record Write(String store, Change change, boolean bySetter, WriteDetails details) {
 
     /** Creates a write that an explicit call makes, and not dirty checking. */
     public Write(String store, Change change) {
-      this(store, change, /* bySetter= */ false);
+      this(store, change, /* bySetter= */ false, WriteDetails.NONE);
+    }
+
+    /** Returns the same write as another kind of change. */
+    public Write as(Change other) {
+      return new Write(store, other, bySetter, details);
     }
   }
 
@@ -241,6 +248,8 @@ public record Step(Site site, List<CallStep> path, String name, boolean lazy, Ac
     INSERT_UNIQUE,
     /** Changes columns of a row that is there. */
     UPDATE,
+    /** Adds to a column, which leaves no trace of the record that a lookup could find. */
+    AMOUNT,
     DELETE
   }
 }

@@ -15,8 +15,10 @@ import org.jspecify.annotations.Nullable;
  * @param fields a hashed set of the parts of those records that do
  * @param traits a set of the constants of this class
  * @param symbol names the computation, whatever record it is applied to
+ * @param madeOf what else flows into it, which equality ignores
  */
-public record Data(int records, long fields, int traits, long symbol) implements Val {
+public record Data(int records, long fields, int traits, long symbol, @Nullable Ingredient madeOf)
+    implements Val {
   /** In {@code fields}: a whole record or payload, of which an accessor selects a part. */
   public static final long WHOLE = 1;
 
@@ -71,9 +73,20 @@ public record Data(int records, long fields, int traits, long symbol) implements
   /** A number is joined to data of a record in it, as the index of an element to an id. */
   public static final int NUMBERED = 1 << 15;
 
+  /** It may have been another value before its record was first processed. */
+  public static final int STALE = 1 << 16;
+
+  /** It is a row that the processing of its record has written, so what is made of it is stale. */
+  public static final int REWRITTEN = 1 << 17;
+
   private static final int INHERITED =
-      NUMBERED | AFFIXED | OPAQUE | LOAD | SIGNAL | CHANGED | BULK | RANDOM;
+      NUMBERED | AFFIXED | OPAQUE | LOAD | SIGNAL | CHANGED | BULK | RANDOM | STALE;
   private static final int DEEPEST = 4;
+
+  /** Creates a value without ingredients. */
+  public Data(int records, long fields, int traits, long symbol) {
+    this(records, fields, traits, symbol, null);
+  }
 
   /** Returns a value that depends on nothing in the program. */
   public static Data named(String name) {
@@ -114,8 +127,9 @@ public record Data(int records, long fields, int traits, long symbol) implements
       return merged(
           other.records,
           other.fields,
-          other.traits & INHERITED,
-          other.symbol + (other.traits & NEGATED));
+          (other.traits & INHERITED) | (other.is(REWRITTEN) ? STALE : 0),
+          other.symbol + (other.traits & NEGATED),
+          other.madeOf);
     } else if (operand instanceof Rec record) {
       return merged(1 << record.index(), WHOLE, 0, 1);
     } else if (operand instanceof Offset offset) {
@@ -127,7 +141,8 @@ public record Data(int records, long fields, int traits, long symbol) implements
           ? merged(0, 0, LOAD, 4)
           : merged(0, 0, 0, number.origin() == Origin.CONSTANT ? number.value() : 5);
     } else if (operand instanceof Literal literal) {
-      return merged(0, 0, 0, Objects.hashCode(literal.value()));
+      return merged(
+          0, 0, 0, Objects.hashCode(literal.value()), literal.value() == null ? null : literal);
     }
     Data result = this;
     if (depth > 0 && (walked == null || walked.getOrDefault(operand, 0) < depth)) {
@@ -147,15 +162,42 @@ public record Data(int records, long fields, int traits, long symbol) implements
             ? OPAQUE
             : operand instanceof Aggregate && result.records != records ? BULK : 0;
     // The symbol of a container must not depend on how many records it holds.
-    return new Data(result.records, result.fields, result.traits | own, symbol * 31 + 6);
+    return new Data(
+        result.records,
+        result.fields,
+        result.traits | own,
+        symbol * 31 + 6,
+        operand instanceof Ingredient.Typed object
+            ? Ingredient.both(result.madeOf, object.type())
+            : result.madeOf);
   }
 
   private Data merged(int moreRecords, long moreFields, int moreTraits, long operand) {
+    return merged(moreRecords, moreFields, moreTraits, operand, null);
+  }
+
+  private Data merged(
+      int moreRecords, long moreFields, int moreTraits, long operand, @Nullable Ingredient more) {
     return new Data(
         records | moreRecords,
         fields | moreFields,
         traits | moreTraits,
-        symbol * 1_000_003 + operand);
+        symbol * 1_000_003 + operand,
+        Ingredient.both(madeOf, more));
+  }
+
+  /** Returns the same value with these ingredients in place of its own. */
+  public Data madeOf(@Nullable Ingredient others) {
+    return new Data(records, fields, traits, symbol, others);
+  }
+
+  public Data adding(Ingredient more) {
+    return madeOf(Ingredient.both(madeOf, more));
+  }
+
+  /** Returns the same value as the result of a calculation. */
+  public Data calculated() {
+    return madeOf == null ? this : madeOf(new Ingredient.Calculated(madeOf));
   }
 
   /**
@@ -187,24 +229,24 @@ public record Data(int records, long fields, int traits, long symbol) implements
   }
 
   public Data with(int trait) {
-    return new Data(records, fields, traits | trait, symbol);
+    return new Data(records, fields, traits | trait, symbol, madeOf);
   }
 
   public Data without(int trait) {
-    return new Data(records, fields, traits & ~trait, symbol);
+    return new Data(records, fields, traits & ~trait, symbol, madeOf);
   }
 
   public Data withFields(long others) {
-    return new Data(records, others, traits, symbol);
+    return new Data(records, others, traits, symbol, madeOf);
   }
 
   public Data withRecords(int others) {
-    return new Data(others, fields, traits, symbol);
+    return new Data(others, fields, traits, symbol, madeOf);
   }
 
   /** Returns the opposite boolean, or for an answer whether it is empty. */
   public Data not() {
-    return new Data(records, fields, traits ^ (is(YES | NO) ? YES | NO : NEGATED), symbol);
+    return new Data(records, fields, traits ^ (is(YES | NO) ? YES | NO : NEGATED), symbol, madeOf);
   }
 
   // These run all the time, and the desugared methods would box the longs.

@@ -28,7 +28,7 @@ public interface Val {
   }
 
   /** {@code null}, a boolean, or a string or enum constant by its text. */
-  record Literal(@Nullable Object value) implements Val {}
+  record Literal(@Nullable Object value) implements Val, Ingredient {}
 
   /** An exact number. */
   record Num(long value, Origin origin) implements Val {

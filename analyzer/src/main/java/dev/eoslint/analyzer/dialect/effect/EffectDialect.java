@@ -1,12 +1,12 @@
 package dev.eoslint.analyzer.dialect.effect;
 
+import dev.eoslint.analyzer.dialect.effect.call.DocumentResults;
 import dev.eoslint.analyzer.dialect.effect.call.EffectPlacement;
 import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
 import dev.eoslint.analyzer.dialect.effect.call.IdleCode;
 import dev.eoslint.analyzer.dialect.effect.call.StoreSetup;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
 import dev.eoslint.analyzer.dialect.effect.catalogue.HarmlessLibraries;
-import dev.eoslint.analyzer.dialect.effect.guard.SendLog;
 import dev.eoslint.analyzer.dialect.effect.guard.StoreLog;
 import dev.eoslint.analyzer.dialect.effect.guard.StoredReads;
 import dev.eoslint.analyzer.dialect.effect.http.GeneratedClients;
@@ -72,7 +72,7 @@ public final class EffectDialect implements Dialect {
             new PartitionValues(),
             new BodyKeys(reporter),
             new StoredReads(),
-            new SendLog(reporter.ledger()),
+            new DocumentResults(),
             new StoreLog(module.facts(), reporter.ledger()));
     return new DialectSession() {
       @Override

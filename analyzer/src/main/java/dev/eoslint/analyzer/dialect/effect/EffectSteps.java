@@ -1,7 +1,10 @@
 package dev.eoslint.analyzer.dialect.effect;
 
+import dev.eoslint.analyzer.checker.program.WriteDetails;
+import dev.eoslint.analyzer.checker.program.WriteDetails.Answer;
 import dev.eoslint.analyzer.dialect.effect.call.CallObjects;
 import dev.eoslint.analyzer.dialect.effect.call.CallOutcome;
+import dev.eoslint.analyzer.dialect.effect.call.DocumentResults;
 import dev.eoslint.analyzer.dialect.effect.call.DocumentUpdates;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
 import dev.eoslint.analyzer.dialect.effect.call.OperationName;
@@ -20,6 +23,7 @@ import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.Effect.Basis;
 import dev.eoslint.analyzer.model.EffectKind;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The steps of a call that say what a second execution does and what its answer tells. */
@@ -35,6 +39,14 @@ record EffectSteps(
     switch (step.kind()) {
       case KIND -> kind(step.text());
       case ONCE -> draft.mark(Draft.Mark.ONLY_ONCE);
+      case TELLS ->
+          outcome.answers(
+              step.text().isEmpty()
+                  ? Map.of(WriteDetails.RESULT, Answer.FIRST_TIME)
+                  : step.text().equals("object")
+                      ? Map.of(WriteDetails.RESULT, Answer.OBJECT_THE_FIRST_TIME)
+                      : DocumentResults.ofDeletion());
+      case MOVES -> draft.mark(Draft.Mark.MOVES);
       case LATER -> outcome.waits();
       case ASKS ->
           store.looksUp(
@@ -45,11 +57,11 @@ record EffectSteps(
       case OVERWRITES ->
           store.happens(
               WriteDescription.set().rewriting(store.writtenBack(objects.arguments(step))));
-      case PUTS ->
-          store.happens(
-              writes
-                  .puts(objects.arguments(step))
-                  .rewriting(store.writtenBack(objects.arguments(step))));
+      case PUTS -> {
+        List<AbstractValue> keys = objects.arguments(step);
+        store.putsValue(keys);
+        store.happens(writes.puts(keys).rewriting(store.writtenBack(keys)));
+      }
       case POPS -> store.happens(writes.pops());
       case TRIMS ->
           store.happens(
@@ -117,6 +129,10 @@ record EffectSteps(
 
   /** A fluent request holds both the update and the filter. */
   private WriteDescription updates(RowStep step) {
+    outcome.sets(DocumentResults.columnsOf(draftAt(step, 0), invocation.state()));
+    outcome.answers(
+        DocumentResults.ofUpdate(
+            draftAt(step, 0), draftAt(step, 1), draft.has(Draft.Mark.UPSERT), invocation));
     return DocumentUpdates.describe(
         draftAt(step, 0), draftAt(step, 1), draft.has(Draft.Mark.UPSERT), invocation);
   }

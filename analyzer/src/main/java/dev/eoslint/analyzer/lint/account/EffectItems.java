@@ -5,7 +5,6 @@ import dev.eoslint.analyzer.model.EntityChange;
 import dev.eoslint.analyzer.model.EvidentFacts;
 import dev.eoslint.analyzer.model.EvidentTransaction;
 import dev.eoslint.analyzer.model.Grounds;
-import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.PassGrounds;
 import dev.eoslint.analyzer.model.SenderEffect;
@@ -68,7 +67,7 @@ final class EffectItems {
             rolledBack.stream()
                 .map(SenderEffect::effect)
                 .map(write -> CallItems.ofRolledBack(CallItems.inOwnCode(write), write.call())),
-            rejectedRetries(),
+            divergentRetries(),
             byBegin.entrySet().stream().flatMap(each -> of(each.getKey(), each.getValue())),
             unread.beside(
                 Stream.of(
@@ -91,9 +90,7 @@ final class EffectItems {
             .min(Comparator.comparing(EntityChange::repeatable));
     if (!effects.isEmpty()) {
       List<CheckedItem> items =
-          effects.stream()
-              .flatMap(effect -> calls.of(effect).map(item -> unlessRetryStops(item, effect)))
-              .toList();
+          effects.stream().flatMap(calls::of).map(findings::unlessWorkIsSkipped).toList();
       // A guard of the other effects, or the doubt about a save, covers dirty checking too.
       boolean covered =
           items.isEmpty()
@@ -104,9 +101,7 @@ final class EffectItems {
           items.stream(),
           change.filter(each -> !covered && !each.repeatable()).map(CallItems::ofChange).stream());
     } else if (change.isPresent()) {
-      return Stream.of(
-          findings.unlessWorkIsSkipped(
-              CallItems.ofChange(change.get()), Set.of(change.get().site())));
+      return Stream.of(findings.unlessWorkIsSkipped(CallItems.ofChange(change.get())));
     }
     return unread.areIn(begin)
             || StreamsItems.topologiesUnder(begin, application).anyMatch(unread::areIn)
@@ -118,36 +113,11 @@ final class EffectItems {
                 "This transaction changes no other system than Kafka."));
   }
 
-  /**
-   * Returns the item of an effect, unless it has passed and its duplicate check may keep a retry
-   * from finishing the record. The effects after one such check share one item.
-   */
-  private CheckedItem unlessRetryStops(CheckedItem item, Effect effect) {
-    Optional<IdempotencyEvidence> check =
-        effect.evidence().stream()
-            .filter(each -> each.kind() == IdempotencyEvidence.Kind.OTHER_SENDS)
-            .findFirst();
-    CheckedItem judged =
-        findings.unlessWorkIsSkipped(
-            item,
-            Stream.concat(Stream.of(item.site()), check.map(IdempotencyEvidence::site).stream())
-                .collect(Collectors.toSet()));
-    return check
-        .filter(any -> judged.outcome() == CheckedItem.Outcome.PASSED)
-        .map(
-            doubt ->
-                Items.EFFECTS.notChecked(
-                    doubt.site(),
-                    doubt.description() + ".",
-                    "If the record has been applied already, skip only the writes, and send the same outcome again."))
-        .orElse(judged);
-  }
-
-  /** Returns an item for each write that makes its own retry throw. */
-  private Stream<CheckedItem> rejectedRetries() {
+  /** Returns an item for each write after which a retry may go another way. */
+  private Stream<CheckedItem> divergentRetries() {
     return application.flows().stream()
         .flatMap(flow -> flow.grounds().gaps().stream())
-        .filter(gap -> gap.kind() == Grounds.GapKind.REJECTED_RETRY)
+        .filter(gap -> gap.kind() == Grounds.GapKind.DIVERGENT_RETRY)
         .map(gap -> Items.EFFECTS.notChecked(gap.site(), gap.reason(), gap.remedy()));
   }
 

@@ -99,16 +99,16 @@ final class MainFindings {
   }
 
   /**
-   * Returns an item as it is, unless it has passed and a finding names one of {@code calls} as part
-   * of a duplicate check that skips unfinished work. It then shares the outcome of that finding.
+   * Returns an item as it is, unless it has passed and a finding names its call as part of a
+   * duplicate check that skips unfinished work. It then shares the outcome of that finding.
    */
-  CheckedItem unlessWorkIsSkipped(CheckedItem item, Set<Site> calls) {
+  CheckedItem unlessWorkIsSkipped(CheckedItem item) {
     if (item.outcome() != CheckedItem.Outcome.PASSED) {
       return item;
     }
     List<Finding> about =
         ofSkippedWork.stream()
-            .filter(finding -> placesOf(finding).anyMatch(calls::contains))
+            .filter(finding -> placesOf(finding).anyMatch(item.site()::equals))
             .toList();
     List<Finding> failing = about.stream().filter(MainFindings::fails).toList();
     return failing.isEmpty()

@@ -45,6 +45,9 @@ public final class UnreadCalls {
    */
   private final Map<Site, UnreadCall> outside = new HashMap<>();
 
+  /** Which methods of a type are idle. Each answer walks all their implementations. */
+  private final Map<Map.Entry<TypeSymbol, String>, Boolean> idle = new HashMap<>();
+
   private record InDatabase(UnreadCall call, List<TransactionBoundary> boundaries) {}
 
   public UnreadCalls(
@@ -193,7 +196,9 @@ public final class UnreadCalls {
         .filter(
             type ->
                 call.arguments().stream().noneMatch(argument -> isFunction(argument, call.state()))
-                    && idleCode.isIdle(type, call.method()))
+                    && idle.computeIfAbsent(
+                        Map.entry(type, call.method()),
+                        first -> idleCode.isIdle(type, call.method())))
         .isPresent()) {
       return true;
     } else if (call.reason() == UnfollowedCall.Reason.PAST_A_LIMIT) {

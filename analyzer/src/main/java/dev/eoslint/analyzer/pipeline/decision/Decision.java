@@ -151,7 +151,10 @@ public final class Decision {
    * left of the duplicates are those in spite of a transaction or a guard.
    */
   private boolean isHarm(Violation violation) {
-    if (code.onlyProduces()) {
+    if (search.failsOnUniqueKey(violation)) {
+      // The finding is at the insert.
+      return false;
+    } else if (code.onlyProduces()) {
       // A caller that tries again repeats the send, whatever the sender does.
       return violation.isOfSend()
           && (violation.cause().loses()
@@ -255,7 +258,7 @@ public final class Decision {
   private static List<Object> causeOf(Loss loss) {
     return List.of(
         AT_COMMIT.contains(loss.cause()) ? AT_COMMIT : loss.cause(),
-        loss.cause() == Cause.MARKED_EARLY && loss.violation().isOfSend()
+        loss.cause().divertsRetry() && loss.violation().isOfSend()
             ? loss.step().site()
             : loss.site());
   }

@@ -123,7 +123,8 @@ record Harms(FlowCode code, Search search, FactCollector facts) {
       kind = Kind.FAILED_ITEMS;
     }
     Step step = loss.step();
-    boolean atStep = kind == Kind.SEND_SKIPPED;
+    boolean atStep =
+        kind == Kind.SEND_SKIPPED || kind == Kind.RETRY_THROWS || kind == Kind.OTHER_OUTCOME;
     return new ProvenHarm(
         atStep ? step.site() : loss.site(),
         kind,
@@ -192,6 +193,8 @@ record Harms(FlowCode code, Search search, FactCollector facts) {
           case IGNORED_STATUS -> Kind.IGNORED_STATUS;
           case NOT_REWOUND -> Kind.NOT_REWOUND;
           case MARKED_EARLY -> Kind.MARKED_EARLY;
+          case RETRY_THROWS -> Kind.RETRY_THROWS;
+          case OTHER_OUTCOME -> Kind.OTHER_OUTCOME;
           case SHARED_KEY -> Kind.SHARED_KEY;
           case INVERTED_CHECK -> Kind.INVERTED_CHECK;
           case RETRIED_IN_TRANSACTION -> Kind.RETRIED_IN_TRANSACTION;

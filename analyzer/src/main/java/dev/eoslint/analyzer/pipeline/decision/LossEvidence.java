@@ -36,7 +36,8 @@ record LossEvidence(FlowCode code) {
       case SWALLOWED, IGNORED_STATUS, COMMIT_AFTER_FAILURE, NOT_RECOVERED, RETRIES_EXHAUSTED ->
           Optional.of(ofFailure(loss, suspect));
       case BUFFERED -> Optional.of(EvidenceClass.BUFFER);
-      case MARKED_EARLY -> conditionUnless(code.isTransactional() && losesSendOrWrite(loss));
+      case MARKED_EARLY, RETRY_THROWS, OTHER_OUTCOME ->
+          conditionUnless(code.isTransactional() && losesSendOrWrite(loss));
       case UNPROCESSED, REFUSED ->
           conditionUnless(code.isTransactional() && code.loop().isPresent());
       // In a transaction, a duplicate check is the idempotency key that the headline check asks

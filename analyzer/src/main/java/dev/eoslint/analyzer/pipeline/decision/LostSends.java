@@ -31,7 +31,9 @@ record LostSends(FlowCode code, Search search, FactCollector facts) {
   void describe(Violation violation, ProvenHarm.Kind kind) {
     if (violation.cause() == Cause.UNCONFIRMED_SEND) {
       unobserved(violation).ifPresent(facts::see);
-    } else if (kind == ProvenHarm.Kind.SEND_SKIPPED) {
+    } else if (kind == ProvenHarm.Kind.SEND_SKIPPED
+        || kind == ProvenHarm.Kind.RETRY_THROWS
+        || kind == ProvenHarm.Kind.OTHER_OUTCOME) {
       code.events(event -> event.isSend() && search.isAt(violation.step(), event))
           .findFirst()
           .ifPresent(send -> addGuardedSend(violation, send));

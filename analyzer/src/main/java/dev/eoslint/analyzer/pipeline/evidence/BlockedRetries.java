@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.pipeline.evidence;
 
+import dev.eoslint.analyzer.checker.Violation;
 import dev.eoslint.analyzer.checker.program.Container;
 import dev.eoslint.analyzer.dialect.effect.guard.UnitOfWork;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteJudge;
@@ -40,7 +41,10 @@ record BlockedRetries(FlowCode code, Search search) {
                         .stream())
             .findFirst()
             .orElse(null);
-    if (insert == null || effect.basis() == Basis.UNKNOWN_GUARD || !runsAgain(effect, event)) {
+    if (insert == null
+        || (insert.afterLookup() && !isReachedAgain(effect, event))
+        || effect.basis() == Basis.UNKNOWN_GUARD
+        || !runsAgain(effect, event)) {
       return;
     }
     ViolationPath path = new ViolationPath(code, event, insert.rejection());
@@ -52,6 +56,16 @@ record BlockedRetries(FlowCode code, Search search) {
       Stream.concat(path.futileHandler().stream(), lost.stream())
           .forEach(found -> flows.guards(event.site(), event.frame().path(), found));
     }
+  }
+
+  /** Returns whether the search has seen a retry pass the lookups before an insert. */
+  private boolean isReachedAgain(Effect effect, Event event) {
+    return Stream.concat(
+            search.violationsOf(event).filter(each -> each.cause() == Violation.Cause.REDELIVERED),
+            search
+                .violations()
+                .filter(each -> each.site().equals(effect.site()) && search.failsOnUniqueKey(each)))
+        .anyMatch(each -> each.doubt().isEmpty());
   }
 
   private boolean runsAgain(Effect effect, Event event) {

@@ -123,7 +123,6 @@ public record Effects(FlowCode code, Search search, FlowFacts flows) {
             .grounds()
             .of(event)
             .and(blocksRetry(guarded, event, flow))
-            .and(otherBranch(guarded))
             .and(needsRow(guarded))
             .and(races(guarded, event))
             .and(readOnly(guarded, event));
@@ -157,20 +156,6 @@ public record Effects(FlowCode code, Search search, FlowFacts flows) {
                 .formatted(effect.call()),
             "Write before the commit, or in a method with Propagation.REQUIRES_NEW.")
         : Grounds.NONE;
-  }
-
-  /** Returns a gap if a retry may do something else than the first run, and not just repeat it. */
-  private static Grounds otherBranch(Effect effect) {
-    return Grounds.all(
-        effect.evidence().stream()
-            .filter(each -> each.kind() == IdempotencyEvidence.Kind.OTHER_BRANCH)
-            .map(
-                branch ->
-                    Grounds.open(
-                        Doubt.DUPLICATE,
-                        effect.site(),
-                        branch.description() + ".",
-                        "Store the event's id with the write, and check for it before this condition.")));
   }
 
   private static Grounds needsRow(Effect effect) {

@@ -101,10 +101,14 @@ public final class Accesses {
             .map(known -> known.kind().domain() == FailureDomain.RELATIONAL_DATABASE)
             .orElse(store.startsWith(FailureDomain.RELATIONAL_DATABASE.name()));
     if (effect.filter(Accesses::expectsViolation).isPresent()
-        && write.filter(known -> known.change() == Change.UPDATE).isEmpty()) {
+        && write
+            .filter(known -> known.change() == Change.UPDATE || known.change() == Change.AMOUNT)
+            .isEmpty()) {
       write =
           Optional.of(
-              new Step.Write(write.map(Step.Write::store).orElse(store), Change.INSERT_UNIQUE));
+              write
+                  .map(known -> known.as(Change.INSERT_UNIQUE))
+                  .orElse(new Step.Write(store, Change.INSERT_UNIQUE)));
     }
     boolean upserts =
         relational
@@ -113,11 +117,7 @@ public final class Accesses {
                 .isPresent();
     if (seesPositions && (upserts || check.isPresent()) && repetition == Repetition.ABSORBED) {
       write =
-          write.map(
-              known ->
-                  known.change() == Change.INSERT_UNIQUE
-                      ? new Step.Write(known.store(), Change.PUT)
-                      : known);
+          write.map(known -> known.change() == Change.INSERT_UNIQUE ? known.as(Change.PUT) : known);
     }
     String name = effect.map(Effect::call).or(() -> call.map(Call::name)).orElse("the setter");
     Set<String> handled =
@@ -156,7 +156,8 @@ public final class Accesses {
                             known.scalar(),
                             known.column(),
                             known.guards(),
-                            known.marks()))
+                            known.marks(),
+                            known.returned()))
                 .orElse(null),
             write.orElse(null));
     return Optional.of(new CallActions.Meaning(name, access, event));

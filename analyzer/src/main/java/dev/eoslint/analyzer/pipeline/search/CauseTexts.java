@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.pipeline.search;
 
+import dev.eoslint.analyzer.checker.Divergence;
 import dev.eoslint.analyzer.checker.Violation;
 import dev.eoslint.analyzer.checker.machine.Run;
 import dev.eoslint.analyzer.checker.program.Step;
@@ -27,6 +28,29 @@ public final class CauseTexts {
           "The method returns normally after a failure, so its caller does not repeat it.";
       default -> describe(violation);
     };
+  }
+
+  /** Returns the gap of a retry whose path is not known, at a write that it concerns. */
+  static Grounds ofOpenRetry(Divergence retry, Site write) {
+    String check =
+        "'%s' may give a retry another answer, so that it ".formatted(retry.check().name());
+    if (retry.kind() == Divergence.Kind.OTHER_WRITE) {
+      return Grounds.open(
+          Grounds.GapKind.DIVERGENT_RETRY,
+          Grounds.Doubt.DUPLICATE,
+          write,
+          check + "changes the store in another way than the first run.",
+          "Store the event's id with the write, and check for it before this condition.");
+    }
+    return Grounds.open(
+        Grounds.GapKind.DIVERGENT_RETRY,
+        Grounds.Doubt.LOSS,
+        write,
+        check
+            + (retry.kind() == Divergence.Kind.THROWS
+                ? "throws before the send that an abort has discarded."
+                : "skips or replaces a send that an abort has discarded."),
+        "If the record has been applied already, skip only the writes, and send the same outcome again.");
   }
 
   public static String describe(Violation violation) {
@@ -58,6 +82,10 @@ public final class CauseTexts {
       case MARKED_EARLY ->
           "The record is marked as done separately from its processing, so the check skips a %s that never took effect."
               .formatted(violation.step().action() instanceof Step.Send ? "send" : "call");
+      case RETRY_THROWS ->
+          "After an abort, each retry meets what the first attempt has stored and throws, so its send never commits.";
+      case OTHER_OUTCOME ->
+          "After an abort, the retry meets what the first attempt has stored and publishes another outcome.";
       case SHARED_KEY ->
           "Different operations have the same key, so the later one is mistaken for a duplicate.";
       case INVERTED_CHECK ->

@@ -186,6 +186,12 @@ public final class Search {
             .noneMatch(each -> each.cause() == Violation.Cause.REDELIVERED && !defeatsGuard(each));
   }
 
+  /** Returns whether a retry throws because it repeats an insert. */
+  public boolean failsOnUniqueKey(Violation violation) {
+    return violation.cause() == Violation.Cause.RETRY_THROWS
+        && code.effectAt(violation.site()).filter(Effect::failsOnRetry).isPresent();
+  }
+
   /** Returns the name of the call at {@code site}, for people. */
   public String nameAt(Site site) {
     return reachedAt(site).map(Step::name).findFirst().orElse("contains");

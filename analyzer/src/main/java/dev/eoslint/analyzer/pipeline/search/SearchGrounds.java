@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.pipeline.search;
 
+import dev.eoslint.analyzer.checker.Divergence;
 import dev.eoslint.analyzer.checker.Result;
 import dev.eoslint.analyzer.checker.Violation;
 import dev.eoslint.analyzer.checker.machine.Run;
@@ -110,33 +111,29 @@ public record SearchGrounds(FlowCode code, Search search, HazardGrounds hazards)
                         "This pipeline has more paths than eoslint tries, so some failures were not checked.",
                         "Review its failure paths yourself."));
     return Grounds.all(
-        Stream.of(
-                ofSteps,
-                doubts,
-                rejectedRetries(),
-                bounds,
-                malformed,
-                callbacks,
-                checkpoints,
-                stores)
+        Stream.of(ofSteps, doubts, openRetries(), bounds, malformed, callbacks, checkpoints, stores)
             .flatMap(each -> each));
   }
 
-  /**
-   * Returns a gap for each write that outlasts an abort, and keeps the retry from sending what the
-   * abort has discarded.
-   */
-  private Stream<Grounds> rejectedRetries() {
+  /** Returns a gap for each way in which a retry may differ from the first run. */
+  private Stream<Grounds> openRetries() {
     return search.pipeline().filter(any -> code.isTransactional()).stream()
-        .flatMap(part -> part.result().rejecting().stream())
-        .map(
-            write ->
-                Grounds.open(
-                    Grounds.GapKind.REJECTED_RETRY,
-                    Doubt.LOSS,
-                    write,
-                    "If the Kafka transaction aborts after this write has committed, the retry may find it and throw, so that its sends never commit.",
-                    "If the record has been applied already, skip the write and send all the same."));
+        .flatMap(part -> part.result().openRetries().stream())
+        .flatMap(retry -> writesAtStake(retry).map(write -> CauseTexts.ofOpenRetry(retry, write)));
+  }
+
+  /**
+   * Returns the writes that cannot pass because of a divergence. One that adds without any guard
+   * has its own finding.
+   */
+  private Stream<Site> writesAtStake(Divergence retry) {
+    if (retry.kind() != Divergence.Kind.OTHER_WRITE) {
+      return Stream.of(retry.mark());
+    }
+    return Stream.concat(
+            Stream.of(retry.call().site()),
+            Stream.of(retry.mark()).filter(any -> retry.changesMarkedStore()))
+        .filter(write -> code.effectAt(write).filter(Effect::isUnguarded).isEmpty());
   }
 
   /**

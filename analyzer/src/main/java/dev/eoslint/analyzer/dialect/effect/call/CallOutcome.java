@@ -1,13 +1,18 @@
 package dev.eoslint.analyzer.dialect.effect.call;
 
+import dev.eoslint.analyzer.checker.program.WriteDetails;
+import dev.eoslint.analyzer.checker.program.WriteDetails.Answer;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Receiver;
+import dev.eoslint.analyzer.dialect.effect.guard.StoredConstants;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.model.EffectKind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** What a library call turns out to do, and what its answer tells. */
@@ -19,6 +24,8 @@ public final class CallOutcome {
   private final EffectReporter reporter;
 
   private boolean waits;
+  private Map<String, Optional<String>> columns = Map.of();
+  private Map<String, Answer> answers = Map.of(WriteDetails.RESULT, Answer.UNKNOWN);
 
   private Optional<AbstractValue> returned = Optional.empty();
 
@@ -38,6 +45,25 @@ public final class CallOutcome {
   /** Says that what follows happens when somebody asks for the result. */
   public void waits() {
     waits = true;
+  }
+
+  /** Says which columns the write sets, each with its value if that is a constant. */
+  public void sets(Map<String, Optional<String>> assigned) {
+    columns = assigned;
+  }
+
+  /** Says what the result of the write tells a retry, by its accessors. */
+  public void answers(Map<String, Answer> byAccessor) {
+    answers = byAccessor;
+  }
+
+  /** Returns what the write stores and returns. The answer of one that waits is not followed. */
+  WriteDetails details() {
+    WriteDetails details = StoredConstants.setting(columns);
+    return draft.has(Draft.Mark.ONLY_ONCE)
+            || Syntax.isDropped(invocation.site(), invocation.frame())
+        ? details
+        : waits ? details.answering(Answer.UNKNOWN) : details.answering(answers);
   }
 
   public void returns(AbstractValue value) {

@@ -237,7 +237,7 @@ public final class DocumentUpdates {
   }
 
   /** A bound on a counter is none: {@code stock >= 1} may hold after the decrement as before. */
-  private static Optional<String> guard(
+  static Optional<String> guard(
       FieldUses tested, Map<String, AbstractValue> set, Set<String> counted, State state) {
     Set<String> compared = tested.of(Use.COMPARED).keySet();
     Stream<String> ofValues =

@@ -120,18 +120,6 @@ public final class EffectReporter implements CallObserver {
             .filter(type -> !type.isVariable())
             .map(JavaType::name)
             .filter(type -> catalogue.isDeclared(type) || !catalogue.knows(type));
-    BooleanSupplier adds =
-        () ->
-            needsGuard
-                && Stream.concat(judged.evidence().stream(), guards.get().stream())
-                    .noneMatch(IdempotencyEvidence::accepted);
-    Supplier<Optional<IdempotencyEvidence>> otherBranch =
-        placement.consumes()
-                && !declared
-                && judged.repetition() != Effect.Repetition.READS_ONLY
-                && KafkaTransactions.surround(invocation)
-            ? ledger.branches().addEffect(kind.domain(), adds, invocation)
-            : Optional::empty;
     return () -> {
       boolean withdrawn = settled.contains(site) && !committed.contains(site);
       // An insert that is always rolled back leaves no row for a retry to fail on.
@@ -140,12 +128,7 @@ public final class EffectReporter implements CallObserver {
               ? Effect.Repetition.UNDECIDED
               : judged.repetition();
       List<IdempotencyEvidence> evidence =
-          Stream.of(
-                  judged.evidence().stream(),
-                  guards.get().stream(),
-                  otherBranch.get().filter(any -> !adds.getAsBoolean()).stream())
-              .flatMap(each -> each)
-              .toList();
+          Stream.concat(judged.evidence().stream(), guards.get().stream()).toList();
       return new Effect(
           site,
           kind,

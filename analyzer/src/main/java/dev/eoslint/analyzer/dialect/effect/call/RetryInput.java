@@ -35,7 +35,7 @@ record RetryInput(EffectKind kind, boolean unstable, List<Check> reads, BooleanS
   /** Returns whether a retry may give the write other data. The ledger must have seen all code. */
   boolean mayDiffer(GuardLedger ledger) {
     return unstable
-        || (reads.stream().anyMatch(ledger.branches()::isChangedAmount) && !guarded.getAsBoolean())
+        || (reads.stream().anyMatch(ledger::isChangedAmount) && !guarded.getAsBoolean())
         || reads.stream()
             .anyMatch(read -> ledger.findsOthersInRetry(read) || isStoredBack(read, ledger));
   }

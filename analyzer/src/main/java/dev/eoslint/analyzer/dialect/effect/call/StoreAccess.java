@@ -1,10 +1,13 @@
 package dev.eoslint.analyzer.dialect.effect.call;
 
+import dev.eoslint.analyzer.checker.program.WriteDetails;
+import dev.eoslint.analyzer.checker.program.WriteDetails.Answer;
 import dev.eoslint.analyzer.dialect.effect.guard.Check;
 import dev.eoslint.analyzer.dialect.effect.guard.Checks;
 import dev.eoslint.analyzer.dialect.effect.guard.DuplicateKeys;
 import dev.eoslint.analyzer.dialect.effect.guard.Store;
 import dev.eoslint.analyzer.dialect.effect.guard.StoreLog;
+import dev.eoslint.analyzer.dialect.effect.guard.StoredConstants;
 import dev.eoslint.analyzer.dialect.effect.guard.StoredReads;
 import dev.eoslint.analyzer.dialect.effect.guard.UncheckedInserts;
 import dev.eoslint.analyzer.dialect.effect.guard.Write;
@@ -22,7 +25,9 @@ import dev.eoslint.analyzer.model.Effect.Repetition;
 import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.FailureDomain;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** What a catalogued call reads from or writes to a key-value or document store. */
@@ -30,10 +35,10 @@ public record StoreAccess(
     Invocation invocation, Draft draft, CallOutcome outcome, EffectReporter reporter) {
 
   /** Says that the result shows what the store holds. */
-  private void checks(Check.Kind kind) {
+  private void checks(Check.Kind kind, String returned) {
     Check check = Check.of(kind, outcome.call(), store(), invocation);
-    if (draft.name().isPresent()) {
-      StoreLog.checks(check, outcome.result(), invocation);
+    if (draft.name().isPresent() || !returned.isEmpty()) {
+      StoreLog.checks(check, returned, outcome.result(), invocation);
     }
     // A client that is bound to a key takes only the value, which may well be random.
     outcome.returns(
@@ -44,7 +49,7 @@ public record StoreAccess(
 
   /** Says that the result is what the store holds under {@code keys}. */
   public void looksUp(List<AbstractValue> keys) {
-    checks(Check.Kind.LOOKUP);
+    checks(Check.Kind.LOOKUP, invocation.method().equals("get") ? entryAt(keys).orElse("") : "");
     if (kind() == EffectKind.KEY_VALUE_STORE) {
       outcome.returns(StoredReads.readFrom(placeOf(keys), outcome.result(), invocation));
     }
@@ -54,7 +59,7 @@ public record StoreAccess(
   public void happens(WriteDescription write) {
     outcome.report(kind(), write);
     if (write.rewritten().isPresent()) {
-      // Changing an amount leaves no trace of the record that changed it.
+      StoreLog.changesAmount(store(), outcome.details(), invocation);
       return;
     }
     if (write.operation() == WriteOperation.ADD
@@ -65,7 +70,17 @@ public record StoreAccess(
               outcome.result(), invocation.site(), outcome.call() + "()", invocation.state()));
     }
     if (draft.has(Draft.Mark.ONLY_ONCE)) {
-      checks(Check.Kind.CLAIM);
+      checks(Check.Kind.CLAIM, "");
+    } else if (outcome.details().answers().values().stream().anyMatch(Answer::tellsRetry)) {
+      AbstractValue plain = outcome.result();
+      checks(
+          writeKind(WriteJudge.judge(write)) == Write.Kind.DELETE
+                  || kind() != EffectKind.KEY_VALUE_STORE
+              ? Check.Kind.UNTRACKED
+              : Check.Kind.CLAIM,
+          "");
+      outcome.returns(
+          DocumentResults.wrap(outcome.details().answers(), outcome.result(), plain, invocation));
     }
     if (write.operation() != WriteOperation.READ
         && kind().domain() != FailureDomain.REMOTE_SERVICE) {
@@ -79,7 +94,12 @@ public record StoreAccess(
                     UncheckedInserts.note(
                         how, store(), draft.name().stream().toList(), invocation));
       }
-      reporter.writes(Write.of(store(), writeKind(judged)), outcome.call(), invocation);
+      WriteDetails details =
+          draft.has(Draft.Mark.MOVES)
+              ? outcome.details().throwingIfMissing("RedisSystemException")
+              : outcome.details();
+      reporter.writes(
+          Write.of(store(), writeKind(judged)).with(details), outcome.call(), invocation);
     }
   }
 
@@ -90,6 +110,26 @@ public record StoreAccess(
     return kind() == EffectKind.KEY_VALUE_STORE && !draft.has(Draft.Mark.ONLY_ONCE)
         ? StoredReads.writtenBack(
             placeOf(keys), invocation.arguments().stream().skip(keys.size()).toList(), invocation)
+        : Optional.empty();
+  }
+
+  /** Says that the argument after {@code keys} becomes the value of their entry. */
+  public void putsValue(List<AbstractValue> keys) {
+    entryAt(keys)
+        .filter(any -> Set.of("set", "put").contains(invocation.method()))
+        .ifPresent(
+            entry ->
+                outcome.sets(
+                    Map.of(
+                        entry,
+                        StoredConstants.of(
+                            invocation.argumentOrOpaque(keys.size()), invocation.state()))));
+  }
+
+  /** Returns the name of an entry in a key-value store, if its key space is known. */
+  private Optional<String> entryAt(List<AbstractValue> keys) {
+    return kind() == EffectKind.KEY_VALUE_STORE && !store().names().isEmpty()
+        ? placeOf(keys).names().stream().findFirst()
         : Optional.empty();
   }
 
@@ -106,7 +146,7 @@ public record StoreAccess(
   }
 
   private Write.Kind writeKind(Judgement judged) {
-    if (Guess.DELETING_METHOD.matches(invocation.method())) {
+    if (Guess.DELETING_METHOD.matches(invocation.method()) || draft.has(Draft.Mark.MOVES)) {
       return Write.Kind.DELETE;
     }
     // A handler shows a key or a condition that is not read. An update of MongoDB has neither.

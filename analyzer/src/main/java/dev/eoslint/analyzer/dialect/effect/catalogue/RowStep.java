@@ -121,6 +121,8 @@ public record RowStep(Kind kind, List<Operand> operands, String text) {
     NAMED(Subject.CONTENT),
     KIND(Subject.EFFECT),
     ONCE(Subject.EFFECT),
+    TELLS(Subject.EFFECT),
+    MOVES(Subject.EFFECT),
     LATER(Subject.EFFECT),
     ASKS(Subject.EFFECT, /* acts= */ true),
 

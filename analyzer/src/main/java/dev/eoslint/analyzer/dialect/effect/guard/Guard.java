@@ -31,27 +31,12 @@ record Guard(Check check, Site condition, boolean taken, Optional<Boolean> found
   }
 
   /**
-   * Returns whether another guard says with which constant the same condition compares the column.
-   */
-  boolean isRefinedBy(Guard other) {
-    return check.constant().isEmpty()
-        && other.check.constant().isPresent()
-        && condition.equals(other.condition)
-        && check.column().equals(other.check.column());
-  }
-
-  /**
    * Returns whether a lookup by status may have found no row here. It may then miss a new row too.
    */
   boolean missesState() {
     return check.kind() == Check.Kind.STATE_LOOKUP
         && check.column().isEmpty()
         && !found.orElse(false);
-  }
-
-  /** Returns whether this is the branch on which the lookup has found a row. */
-  boolean findsRow() {
-    return check.column().isEmpty() && found.orElse(false);
   }
 
   /** Whether the code runs for rows that exist, as after looking up the customer of an order. */

@@ -83,7 +83,9 @@ public final class GuardLedger {
    */
   private final Set<Site> partlyChanged = new HashSet<>();
 
-  private final RetryBranches branches = new RetryBranches();
+  /** The columns that some path calculates from their old value. */
+  private final Set<Check> amounts = new HashSet<>();
+
   private final Releases releases = new Releases();
   private final SkippedMarks skippedMarks = new SkippedMarks();
   private final Set<Guard> taken = new HashSet<>();
@@ -104,9 +106,7 @@ public final class GuardLedger {
             !invocation.frame().handlesException(),
             UnitOfWork.around(invocation.frame()));
     written.add(write.store());
-    if (entry.followsSuccess) {
-      branches.addWrite(write, invocation.site(), entry.guards);
-    }
+
     taken.addAll(entry.guards);
     for (Check check : Checks.made(state)) {
       if (write.store().mayBe(check.store())) {
@@ -135,8 +135,14 @@ public final class GuardLedger {
                         evidence(guard, frame).filter(IdempotencyEvidence::accepted).isPresent());
   }
 
-  public RetryBranches branches() {
-    return branches;
+  /** Records that the code changes an amount in a row, which marks no record as processed. */
+  public void addChangeOfAmount(Check column) {
+    amounts.add(column);
+  }
+
+  /** Returns whether {@code read} is of a column that the code increments or decrements. */
+  public boolean isChangedAmount(Check read) {
+    return amounts.contains(read);
   }
 
   /** Records that the code adds to or removes from a collection in a loaded entity. */
@@ -212,7 +218,7 @@ public final class GuardLedger {
   }
 
   /** Returns whether any insert on this path fails for a retry. */
-  static boolean hasBarrier(State state) {
+  private static boolean hasBarrier(State state) {
     return !state.allStatuses(Barrier.class).isEmpty();
   }
 

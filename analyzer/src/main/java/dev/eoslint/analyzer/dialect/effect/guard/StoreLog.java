@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.effect.guard;
 
 import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.checker.program.WriteDetails;
 import dev.eoslint.analyzer.dialect.effect.idempotency.KafkaTransactions;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.CallObserver;
@@ -36,15 +37,39 @@ public final class StoreLog implements CallObserver {
 
   /** Says that {@code result} of {@code call} answers {@code check}. */
   public static void checks(Check check, AbstractValue result, Invocation call) {
+    checks(
+        check,
+        check
+            .column()
+            .filter(
+                name ->
+                    name.chars().allMatch(Character::isJavaIdentifierPart)
+                        && Character.isLetter(name.charAt(0)))
+            .orElse(""),
+        result,
+        call);
+  }
+
+  /** As above, for a call that returns the value of a column or entry. */
+  public static void checks(Check check, String returned, AbstractValue result, Invocation call) {
     // Nothing is known of an external inbox, so nothing can be said against it.
     if (check.kind() != Check.Kind.UNTRACKED || check.store().domain().isPresent()) {
-      call.engine().semantics(StoreLog.class).forEach(log -> log.add(check, result, call));
+      call.engine()
+          .semantics(StoreLog.class)
+          .forEach(log -> log.add(check, returned, result, call));
     }
   }
 
   /** Says that {@code call} changes a store. */
   public static void writes(Write write, Invocation call) {
     call.engine().semantics(StoreLog.class).forEach(log -> log.add(write, call));
+  }
+
+  /** Says that {@code call} adds to columns, which marks no record as processed. */
+  public static void changesAmount(Store store, WriteDetails details, Invocation call) {
+    call.engine()
+        .semantics(StoreLog.class)
+        .forEach(log -> log.add(store, Step.Change.AMOUNT, false, details, call));
   }
 
   /**
@@ -109,7 +134,7 @@ public final class StoreLog implements CallObserver {
         .forEach(log -> log.facts.trace().meanings().changesDetached(place, change));
   }
 
-  private void add(Check check, AbstractValue result, Invocation call) {
+  private void add(Check check, String returned, AbstractValue result, Invocation call) {
     names.add(check.store());
     ledger.addCheck(check, call);
     boolean scalar =
@@ -133,12 +158,11 @@ public final class StoreLog implements CallObserver {
                         scalar,
                         check.column().orElse(""),
                         ledger.guards(check),
-                        ledger.marksOf(check))));
+                        ledger.marksOf(check),
+                        returned)));
   }
 
   private void add(Write write, Invocation call) {
-    Store store = write.store();
-    names.add(store);
     Step.Change change =
         switch (write.kind()) {
           case DELETE -> Step.Change.DELETE;
@@ -147,11 +171,17 @@ public final class StoreLog implements CallObserver {
           case UNIQUE_ROW ->
               write.assigned().isEmpty() ? Step.Change.INSERT_UNIQUE : Step.Change.UPDATE;
         };
+    add(write.store(), change, write.kind() == Write.Kind.COLUMN, write.details(), call);
+  }
+
+  private void add(
+      Store store, Step.Change change, boolean bySetter, WriteDetails details, Invocation call) {
+    names.add(store);
     facts
         .trace()
         .meanings()
         .writes(
             Place.of(call.site(), call.frame()),
-            () -> new Step.Write(names.of(store), change, write.kind() == Write.Kind.COLUMN));
+            () -> new Step.Write(names.of(store), change, bySetter, details));
   }
 }

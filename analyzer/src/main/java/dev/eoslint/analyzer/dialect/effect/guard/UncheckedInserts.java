@@ -9,27 +9,29 @@ import dev.eoslint.analyzer.knowledge.names.Guess;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Finds the inserts whose code has not asked whether their row exists. */
+/** Notes the inserts that fail if a retry gets to them. */
 public final class UncheckedInserts {
 
   private UncheckedInserts() {}
 
   /**
-   * Notes a write that a unique key rejects in a retry, unless the code has read its table.
+   * Notes a write that a unique key rejects in a retry.
    *
    * @param columns the columns that may be part of a unique key
    */
   public static void note(
       Rejection rejection, Store table, List<String> columns, Invocation insert) {
-    if (KafkaTransactions.surround(insert)
-        && Checks.made(insert.state()).stream()
-            .filter(check -> !check.site().equals(insert.site()))
-            .map(Check::store)
-            .noneMatch(table.names().isEmpty() ? table::mayBe : table::is)) {
+    if (KafkaTransactions.surround(insert)) {
+      boolean afterLookup =
+          Checks.made(insert.state()).stream()
+              .filter(check -> !check.site().equals(insert.site()))
+              .map(Check::store)
+              .anyMatch(table.names().isEmpty() ? table::mayBe : table::is);
       boolean marksEvent =
           Stream.concat(table.names().stream(), columns.stream())
               .anyMatch(UncheckedInserts::identifiesEvent);
-      StoreLog.insertsUnchecked(new CallMeanings.UncheckedInsert(rejection, marksEvent), insert);
+      StoreLog.insertsUnchecked(
+          new CallMeanings.UncheckedInsert(rejection, marksEvent, afterLookup), insert);
     }
   }
 

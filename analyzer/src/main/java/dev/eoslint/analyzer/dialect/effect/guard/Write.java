@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.dialect.effect.guard;
 
-import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
-import java.util.List;
+import dev.eoslint.analyzer.checker.program.WriteDetails;
 import java.util.Optional;
 import java.util.Set;
 
@@ -10,13 +9,24 @@ import java.util.Set;
  *
  * @param constant the new value of {@code column}, if it is a constant
  * @param assigned the columns that an UPDATE statement sets; empty for other writes
+ * @param details what the model checker needs besides
  */
 public record Write(
     Store store,
     Kind kind,
     Optional<String> column,
     Optional<String> constant,
-    Set<String> assigned) {
+    Set<String> assigned,
+    WriteDetails details) {
+
+  public Write(
+      Store store,
+      Kind kind,
+      Optional<String> column,
+      Optional<String> constant,
+      Set<String> assigned) {
+    this(store, kind, column, constant, assigned, WriteDetails.NONE);
+  }
 
   /** What is written. */
   public enum Kind {
@@ -32,6 +42,10 @@ public record Write(
 
   public static Write of(Store store, Kind kind) {
     return new Write(store, kind, Optional.empty(), Optional.empty(), Set.of());
+  }
+
+  public Write with(WriteDetails others) {
+    return new Write(store, kind, column, constant, assigned, others);
   }
 
   /** Returns whether this write can change what {@code check} finds. */
@@ -57,47 +71,6 @@ public record Write(
                   && constant.filter(value -> reverses(guard, value)).isPresent();
           case DELETE -> false;
         };
-  }
-
-  /**
-   * Returns whether a retry may take the other branch of {@code guard}. Unlike {@link
-   * #reverses(Guard)}, it also holds if the new value of a tested column is not known.
-   */
-  boolean mayReverse(Guard guard) {
-    Check check = guard.check();
-    if (!store.is(check.store()) || !affects(check)) {
-      return false;
-    }
-    boolean ofColumn = check.column().isPresent();
-    return switch (kind) {
-      case DELETE -> guard.findsRow();
-      case ROW, UNIQUE_ROW ->
-          ofColumn ? !assigned.isEmpty() : assigned.isEmpty() && !guard.found().orElse(true);
-      case COLUMN ->
-          ofColumn
-              ? constant.isEmpty() || check.constant().isEmpty() || reverses(guard)
-              : guard.findsRow();
-    };
-  }
-
-  /**
-   * Returns whether it saves a copy of the row whose status {@code guard} has tested. The fields of
-   * such a copy are not told apart, so any of them may have changed.
-   *
-   * @param all the branches that lead to the write
-   */
-  boolean mayOverwrite(Guard guard, List<Guard> all) {
-    Check check = guard.check();
-    return kind == Kind.ROW
-        && assigned.isEmpty()
-        && store.is(check.store())
-        && check.column().map(IdempotencyNames::isStatus).orElse(guard.found().isEmpty())
-        && all.stream()
-            .noneMatch(
-                other ->
-                    other.check().readsSameRowAs(check)
-                        && other.check().column().isEmpty()
-                        && !other.found().orElse(true));
   }
 
   /** Code that tests a flag and then sets it has no reason to set the value that it found. */

@@ -302,10 +302,10 @@ public final class EntityWrites implements ThirdPartySemantics {
 
   private AbstractValue delete(Target target, Optional<JavaType> entity, Invocation invocation) {
     callbacks.attach(entity, EntityCallbacks.Change.DELETE, invocation);
-    reporter.writes(
-        Write.of(target.storeOf(entity), Write.Kind.DELETE),
-        EffectReporter.callOf(invocation),
-        invocation);
+    Deletion deletion = new Deletion(target.storeOf(entity), entity, invocation);
+    AbstractValue result =
+        target.waits().isEmpty() ? deletion.result() : invocation.derivedResult();
+    reporter.writes(deletion.write(), EffectReporter.callOf(invocation), invocation);
     // Once the first row of a query is gone, a retry finds the next.
     boolean takesFirst =
         Checks.among(Sources.ofAll(invocation.arguments(), invocation.state()), invocation.state())
@@ -317,7 +317,7 @@ public final class EntityWrites implements ThirdPartySemantics {
     return happens(
         target,
         takesFirst ? WriteDescription.unknown(Basis.CODE) : WriteDescription.set(),
-        invocation.derivedResult(),
+        result,
         invocation);
   }
 

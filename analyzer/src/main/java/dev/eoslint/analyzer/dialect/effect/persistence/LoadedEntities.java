@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.dialect.effect.guard.Checks;
 import dev.eoslint.analyzer.dialect.effect.guard.Computed;
 import dev.eoslint.analyzer.dialect.effect.guard.Store;
 import dev.eoslint.analyzer.dialect.effect.guard.StoreLog;
+import dev.eoslint.analyzer.dialect.effect.guard.StoredConstants;
 import dev.eoslint.analyzer.dialect.effect.guard.UnitOfWork;
 import dev.eoslint.analyzer.dialect.effect.guard.Write;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
@@ -15,7 +16,6 @@ import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.AbstractValue.Opaque;
 import dev.eoslint.analyzer.engine.domain.Frame;
-import dev.eoslint.analyzer.engine.domain.Scalars;
 import dev.eoslint.analyzer.engine.spi.FlowTracker;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
@@ -23,6 +23,7 @@ import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.typestate.PathFact;
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -40,8 +41,6 @@ import java.util.stream.Stream;
  */
 public final class LoadedEntities implements LibrarySemantics, FlowTracker {
 
-  private static final Set<String> ARITHMETIC =
-      Set.of("add", "subtract", "multiply", "divide", "addExact", "subtractExact");
   private static final Set<String> EQUALITY = Set.of("equals", "equalsIgnoreCase");
   private static final Set<String> NUMBERS =
       Set.of("java.math.BigDecimal", "java.math.BigInteger", "java.lang.Math");
@@ -129,7 +128,7 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
     if (!(value instanceof Opaque) || value.reply().isPresent()) {
       return Optional.empty();
     }
-    Optional<String> status = constant(other, state);
+    Optional<String> status = StoredConstants.of(other, state);
     return status.isEmpty()
         ? Optional.empty()
         : Checks.among(value.sources(), state).stream()
@@ -140,16 +139,6 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
                     Checks.resultOf(read.comparedWith(status.get()), value.saying(false), state));
   }
 
-  /** Returns the name of an enum constant, a boolean or a string. */
-  private static Optional<String> constant(AbstractValue value, State state) {
-    return state
-        .object(value, Instance.class)
-        .flatMap(Instance::constant)
-        .orElse(value)
-        .text()
-        .filter(text -> !Scalars.isNumber(text));
-  }
-
   /** Fields of opaque objects have no type, so {@code balance.add(x)} may have none either. */
   private Optional<AbstractValue> arithmetic(Invocation invocation) {
     boolean untyped =
@@ -157,7 +146,7 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
             .receiver()
             .filter(receiver -> receiver instanceof Opaque && invocation.type().isEmpty())
             .isPresent();
-    if (!ARITHMETIC.contains(invocation.method())
+    if (!LibraryName.ARITHMETIC_METHOD.matches(invocation.method())
         || !(untyped || NUMBERS.contains(invocation.typeName()))) {
       return Optional.empty();
     }
@@ -221,13 +210,14 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
       StoreLog.changesEntity(repeatable, atCaller(assignment));
     }
     if (!accumulates) {
-      Optional<String> value = constant(assignment.arguments().get(0), assignment.state());
+      Optional<String> value =
+          StoredConstants.of(assignment.arguments().get(0), assignment.state());
       Write write = new Write(column.store(), Write.Kind.COLUMN, column.column(), value, Set.of());
       reporter.writes(write, EffectReporter.callOf(assignment), assignment);
       return;
     }
     assignment.state().addFact(new Modified(column));
-    reporter.ledger().branches().addChangeOfAmount(column, assignment);
+    reporter.ledger().addChangeOfAmount(column);
     if (isDirtyChecked(assignment)) {
       reporter.happensUnless(
           () -> savedExplicitly.contains(column),

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.effect.persistence;
 
+import dev.eoslint.analyzer.checker.program.WriteDetails;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
 import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
 import dev.eoslint.analyzer.dialect.effect.call.OperationName;
@@ -12,6 +13,7 @@ import dev.eoslint.analyzer.dialect.effect.guard.DuplicateKeys;
 import dev.eoslint.analyzer.dialect.effect.guard.Replacements;
 import dev.eoslint.analyzer.dialect.effect.guard.Store;
 import dev.eoslint.analyzer.dialect.effect.guard.StoreLog;
+import dev.eoslint.analyzer.dialect.effect.guard.StoredConstants;
 import dev.eoslint.analyzer.dialect.effect.guard.UncheckedInserts;
 import dev.eoslint.analyzer.dialect.effect.guard.Write;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
@@ -27,6 +29,7 @@ import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
 import dev.eoslint.analyzer.dialect.effect.sql.SqlClassifier;
 import dev.eoslint.analyzer.dialect.effect.sql.Statement;
 import dev.eoslint.analyzer.dialect.effect.sql.StatementShape;
+import dev.eoslint.analyzer.dialect.effect.sql.UpdatedValues;
 import dev.eoslint.analyzer.dialect.effect.sql.UpsertBranch;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.query.Syntax;
@@ -41,6 +44,7 @@ import dev.eoslint.analyzer.model.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -176,12 +180,31 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
           case NOT_MATCHED ->
               Checks.resultOf(Check.Kind.UNTRACKED, call, store, result, invocation);
         };
+    WriteDetails details = details(invocation.state());
     writeKind(judged.repetition(), invocation)
         .map(
             kind ->
-                new Write(store, kind, Optional.empty(), Optional.empty(), shape.updatedColumns()))
-        .ifPresent(write -> reporter.writes(write, call, invocation));
+                new Write(
+                    store,
+                    kind,
+                    Optional.empty(),
+                    Optional.empty(),
+                    shape.updatedColumns(),
+                    details))
+        .ifPresentOrElse(
+            write -> reporter.writes(write, call, invocation),
+            () -> StoreLog.changesAmount(store, details, invocation));
     return count;
+  }
+
+  private WriteDetails details(State state) {
+    List<String> texts = draft.sql().map(sql -> texts(sql, state)).orElseGet(List::of);
+    return StoredConstants.setting(
+        texts.size() == 1
+            ? UpdatedValues.of(
+                texts.get(0),
+                name -> draft.parameter(name).flatMap(value -> StoredConstants.of(value, state)))
+            : Map.of());
   }
 
   /** An upsert that names its key fails without one, so only other inserts can go unnoticed. */

@@ -1,14 +1,20 @@
 package dev.eoslint.analyzer.dialect.effect.sql;
 
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * A token of SQL text.
  *
  * @param kind what it is
  * @param text what is written; names without quotes, strings without content
+ * @param content what stands between the quotes of a string
  */
-record Token(Kind kind, String text) {
+record Token(Kind kind, String text, Optional<String> content) {
+
+  Token(Kind kind, String text) {
+    this(kind, text, Optional.empty());
+  }
 
   enum Kind {
     /** A keyword or name, qualified names as one token. */

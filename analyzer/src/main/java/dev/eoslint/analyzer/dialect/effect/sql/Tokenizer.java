@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
@@ -94,8 +95,11 @@ final class Tokenizer {
       end++;
     }
     expectClosed(end < text.length());
+    Optional<String> content =
+        Optional.of(text.substring(at + 1, Math.min(end, text.length())))
+            .filter(known -> known.indexOf(HOLE) < 0);
     at = Math.min(text.length(), end + 1);
-    tokens.add(new Token(Token.Kind.LITERAL, "''"));
+    tokens.add(new Token(Token.Kind.LITERAL, "''", content));
   }
 
   private static boolean isNameStart(char c) {

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /** {@code UPDATE}. */
 final class Update {
 
-  private static final List<String> AFTER_ASSIGNMENTS =
+  static final List<String> AFTER_ASSIGNMENTS =
       List.of("WHERE", "FROM", "RETURNING", "ORDER", "LIMIT", "OUTPUT");
 
   private Update() {}

@@ -1,0 +1,36 @@
+package dev.eoslint.analyzer.checker;
+
+import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.model.Site;
+
+/**
+ * A way in which the retry of a record differs from its first run, because of what that has stored.
+ *
+ * @param call the send that the retry loses or adds, or the write that differs
+ * @param check the call at which the retry meets the stored state
+ * @param mark the write of the first run that it meets
+ */
+public record Divergence(Kind kind, Step call, Step check, Site mark) {
+
+  /** Returns whether the call adds to or deletes from the store that the check has asked. */
+  public boolean changesMarkedStore() {
+    return call.action() instanceof Step.Access change
+        && check.action() instanceof Step.Access lookup
+        && change.write() != null
+        && lookup.check() != null
+        && change.write().store().equals(lookup.check().store())
+        && (call.mayHarmWhenRepeated() || change.write().change() == Step.Change.DELETE);
+  }
+
+  /** What the retry does. */
+  public enum Kind {
+    /** It throws, so the send never commits. */
+    THROWS,
+    /** It returns without the send. */
+    SKIPS_SEND,
+    /** It publishes another outcome, in place of the send or as the send. */
+    OTHER_OUTCOME,
+    /** It changes a store in a way that the first run has not. */
+    OTHER_WRITE
+  }
+}

@@ -1,0 +1,182 @@
+package dev.eoslint.analyzer.checker;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import dev.eoslint.analyzer.checker.Divergence.Kind;
+import dev.eoslint.analyzer.checker.machine.Durable;
+import dev.eoslint.analyzer.checker.machine.Output;
+import dev.eoslint.analyzer.checker.machine.Run;
+import dev.eoslint.analyzer.checker.machine.RunEvent;
+import dev.eoslint.analyzer.checker.machine.StoredColumns;
+import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.model.FailureDomain;
+import dev.eoslint.analyzer.model.Site;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Compares the first run of a record with one retry of it.
+ *
+ * @param stored what the first run has made durable before Kafka's commit
+ */
+record Redelivery(Run first, Durable stored, Run retry) {
+
+  /** Returns how the retry differs, each with whether these two runs prove it. */
+  Map<Divergence, Boolean> divergences() {
+    Map<Divergence, Boolean> found = new LinkedHashMap<>();
+    if (retry.sightings().isEmpty()) {
+      return found;
+    }
+    List<Output> lost = committed(first);
+    if (retry.shows(Run.Trait.LISTENER_THREW) || (retry.passed() & 1) == 0) {
+      lost.stream()
+          .findFirst()
+          .ifPresent(
+              send ->
+                  found.put(at(Kind.THROWS, send.send()), retry.end() != Run.End.OUT_OF_BUDGET));
+    } else {
+      compareSends(lost, committed(retry), found);
+      if (retry.untriedThrowBeyond(first).isPresent()) {
+        committed(first).stream()
+            .findFirst()
+            .ifPresent(send -> found.put(at(Kind.THROWS, send.send()), false));
+      }
+    }
+    otherWrites().forEach(write -> found.put(at(Kind.OTHER_WRITE, write), false));
+    return found;
+  }
+
+  /** Returns what is at stake on the ways of this retry that were not tried. */
+  Optional<Divergence> untried() {
+    return committed(first).stream()
+        .findFirst()
+        .filter(any -> !retry.sightings().isEmpty())
+        .map(send -> at(Kind.SKIPS_SEND, send.send()));
+  }
+
+  private void compareSends(List<Output> lost, List<Output> added, Map<Divergence, Boolean> found) {
+    pair(lost, added, Likeness.SAME);
+    pair(lost, added, Likeness.UNKNOWN)
+        .forEach(send -> found.put(at(Kind.OTHER_OUTCOME, send.send()), false));
+    Kind kind = added.isEmpty() ? Kind.SKIPS_SEND : Kind.OTHER_OUTCOME;
+    lost.forEach(send -> found.put(at(kind, send.send()), true));
+    if (lost.isEmpty()) {
+      added.forEach(send -> found.put(at(kind, send.send()), contradicts(send.send())));
+    }
+  }
+
+  /**
+   * Takes the pairs of this likeness out of both lists, and returns their sends of the first run.
+   */
+  @CanIgnoreReturnValue
+  private List<Output> pair(List<Output> ofFirst, List<Output> ofRetry, Likeness wanted) {
+    List<Output> paired = new ArrayList<>();
+    for (Output send : List.copyOf(ofFirst)) {
+      ofRetry.stream()
+          .filter(again -> Likeness.of(send, again, stored, first.storedTypes()) == wanted)
+          .findFirst()
+          .ifPresent(
+              again -> {
+                ofFirst.remove(send);
+                ofRetry.remove(again);
+                paired.add(send);
+              });
+    }
+    return paired;
+  }
+
+  /**
+   * Returns whether a send that only the retry makes stands beside an outcome, or reports a
+   * failure. Otherwise it may just announce the duplicate.
+   */
+  private boolean contradicts(Step added) {
+    return !committed(first).isEmpty()
+        || retry.events().stream()
+            .anyMatch(
+                History.is(RunEvent.Kind.DONE, 1, added)
+                    .and(History.with(RunEvent.Detail.IN_HANDLER)));
+  }
+
+  private static List<Output> committed(Run run) {
+    Set<Step> done = History.counts(run.events(), 1).keySet();
+    return run.outputs().stream()
+        .filter(each -> done.contains(each.send()))
+        .distinct()
+        .collect(Collectors.toCollection(ArrayList::new));
+  }
+
+  /** Returns the writes that only the retry makes, or that store another constant in it. */
+  private List<Step> otherWrites() {
+    Set<Step> before = History.counts(first.events(), 1).keySet();
+    Set<Site> replacing =
+        StoredColumns.replacingWrites(endOf(first), endOf(retry)).collect(Collectors.toSet());
+    return History.counts(retry.events(), 1).keySet().stream()
+        .filter(
+            step ->
+                step.action() instanceof Step.Access access
+                    && (replacing.contains(step.site())
+                        || (!before.contains(step) && !overwritesAgain(access, before))))
+        .toList();
+  }
+
+  private static Durable endOf(Run run) {
+    return run.snapshots().get(run.snapshots().size() - 1).state();
+  }
+
+  /** Returns whether a write only updates what the first run has created, or fills a cache. */
+  private static boolean overwritesAgain(Step.Access access, Set<Step> before) {
+    Step.Write write = access.write();
+    return write != null
+        && access.repetition() == Step.Repetition.ABSORBED
+        && write.change() != Step.Change.DELETE
+        && (write.store().startsWith(FailureDomain.KEY_VALUE_STORE.name())
+            || before.stream()
+                .map(Redelivery::storeWrittenBy)
+                .flatMap(Optional::stream)
+                .anyMatch(write.store()::equals));
+  }
+
+  private static Optional<String> storeWrittenBy(Step step) {
+    return step.action() instanceof Step.Access access
+        ? Optional.ofNullable(access.write()).map(Step.Write::store)
+        : Optional.empty();
+  }
+
+  /**
+   * Returns a divergence, blamed on the last sighting before the retry leaves the first run's way.
+   */
+  private Divergence at(Kind kind, Step call) {
+    int fork = fork();
+    Run.Sighting blamed =
+        retry.sightings().stream()
+            .filter(each -> each.events() <= fork)
+            .reduce((earlier, later) -> later)
+            .orElse(retry.sightings().get(0));
+    return new Divergence(kind, call, blamed.call(), blamed.write());
+  }
+
+  /**
+   * Returns the index of the retry's first event that the first run does not have at that point.
+   */
+  private int fork() {
+    List<RunEvent> way = first.events().stream().filter(Redelivery::showsWay).toList();
+    int matched = 0;
+    for (int index = 0; index < retry.events().size(); index++) {
+      RunEvent event = retry.events().get(index);
+      if (showsWay(event)
+          && (matched == way.size() || !Objects.equals(way.get(matched++), event))) {
+        return index;
+      }
+    }
+    return retry.events().size();
+  }
+
+  private static boolean showsWay(RunEvent event) {
+    return event.kind() != RunEvent.Kind.FOUND && event.kind() != RunEvent.Kind.SOUGHT;
+  }
+}

@@ -1,0 +1,175 @@
+package dev.eoslint.analyzer.checker;
+
+import dev.eoslint.analyzer.checker.machine.BranchChoices;
+import dev.eoslint.analyzer.checker.machine.Choice;
+import dev.eoslint.analyzer.checker.machine.Durable;
+import dev.eoslint.analyzer.checker.machine.Run;
+import dev.eoslint.analyzer.checker.machine.RunEvent;
+import dev.eoslint.analyzer.checker.machine.Scenario;
+import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.model.Site;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Finds which path the second run of a record takes once the stores have committed and Kafka has
+ * not. It runs the record, keeps what is durable just before Kafka's commit, and delivers the
+ * record again. A condition on that state which cannot be computed is tried both ways, and a
+ * difference is only proven if every way shows it.
+ */
+final class SecondRuns {
+
+  /** The most conditions that are turned in the retries of one first run. */
+  private static final int MOST_TURNS = 24;
+
+  private final ScenarioRunner runner;
+  private final Map<Step, Violation> proven = new LinkedHashMap<>();
+  private final Map<Step, Divergence> possible = new LinkedHashMap<>();
+  private final Set<Run> compared = new HashSet<>();
+
+  /** Compares the two runs on each of these routes. */
+  SecondRuns(ScenarioRunner runner, List<BranchChoices> routes) {
+    this.runner = runner;
+    routes.forEach(this::compare);
+  }
+
+  /** Returns one violation for each send that a retry is proven to lose or to change. */
+  List<Violation> violations() {
+    return List.copyOf(proven.values());
+  }
+
+  /** Returns the differences that are neither proven nor ruled out, one for each call. */
+  List<Divergence> open() {
+    return possible.values().stream().filter(each -> !proven.containsKey(each.call())).toList();
+  }
+
+  private void compare(BranchChoices route) {
+    List<Redelivery> ways = waysOn(route);
+    if (ways.isEmpty() || !compared.add(ways.get(0).first())) {
+      return;
+    }
+    List<Map<Divergence, Boolean>> results = ways.stream().map(Redelivery::divergences).toList();
+    boolean exhaustive = ways.size() <= MOST_TURNS;
+    for (Map<Divergence, Boolean> result : results) {
+      for (Divergence divergence : result.keySet()) {
+        if (exhaustive
+            && results.get(0).getOrDefault(divergence, false)
+            && results.stream().allMatch(other -> proves(other, divergence.call()))) {
+          prove(divergence, route, ways.get(0));
+        } else {
+          possible.putIfAbsent(divergence.call(), divergence);
+        }
+      }
+    }
+    if (!exhaustive) {
+      ways.get(0).untried().ifPresent(each -> possible.putIfAbsent(each.call(), each));
+    }
+  }
+
+  /** Returns whether a retry is proven to lose a send, as one that throws loses them all. */
+  private static boolean proves(Map<Divergence, Boolean> result, Step send) {
+    return result.entrySet().stream()
+        .anyMatch(
+            each ->
+                each.getValue()
+                    && (each.getKey().call().equals(send)
+                        || each.getKey().kind() == Divergence.Kind.THROWS));
+  }
+
+  /** Returns the retries of a route, the usual one first; none if its first run stores nothing. */
+  private List<Redelivery> waysOn(BranchChoices route) {
+    Scenario alone = runner.alone(route.settlingAs(route));
+    Run first = runner.run(alone);
+    Optional<Durable> stored = beforeKafkaCommit(first);
+    if (stored.isEmpty()) {
+      return List.of();
+    }
+    List<Redelivery> ways = new ArrayList<>();
+    List<Scenario> retries = new ArrayList<>(List.of(alone.after(stored.get())));
+    Set<Long> turned = new HashSet<>();
+    for (int index = 0; index < retries.size() && index <= MOST_TURNS; index++) {
+      Scenario retry = retries.get(index);
+      Run run = runner.run(retry);
+      ways.add(new Redelivery(first, stored.get(), run));
+      run.choicesBeyond(first).stream()
+          .filter(choice -> !run.sightings().isEmpty() && turned.add(choice.symbol()))
+          .forEach(choice -> retries.add(retry.with(retry.route().against(choice))));
+    }
+    return ways;
+  }
+
+  /**
+   * Returns the last state in which neither a send nor the offset of a successful run is committed.
+   */
+  private static Optional<Durable> beforeKafkaCommit(Run run) {
+    if ((run.passed() & 1) == 0 || run.shows(Run.Trait.LISTENER_THREW)) {
+      return Optional.empty();
+    }
+    int commit =
+        new History(run.events())
+            .next(
+                -1,
+                History.is(RunEvent.Kind.PASSED)
+                    .or(
+                        History.is(RunEvent.Kind.DONE)
+                            .and(
+                                event ->
+                                    event.step() != null
+                                        && event.step().action() instanceof Step.Send)));
+    return run.snapshots().stream()
+        .filter(snapshot -> snapshot.events() <= commit)
+        .reduce((earlier, later) -> later)
+        .map(Run.Snapshot::state)
+        .filter(state -> !state.rows().isEmpty());
+  }
+
+  private void prove(Divergence divergence, BranchChoices route, Redelivery usual) {
+    Violation known = proven.get(divergence.call());
+    if (known != null && known.doubt().isEmpty()) {
+      return;
+    }
+    Violation.Cause cause =
+        switch (divergence.kind()) {
+          case THROWS -> Violation.Cause.RETRY_THROWS;
+          case SKIPS_SEND -> Violation.Cause.MARKED_EARLY;
+          case OTHER_OUTCOME, OTHER_WRITE -> Violation.Cause.OTHER_OUTCOME;
+        };
+    proven.put(
+        divergence.call(),
+        new Violation(
+            cause,
+            divergence.call(),
+            divergence.check().site(),
+            divergence.mark(),
+            settingThatAvoids(divergence, route, usual),
+            RetryStory.of(divergence, usual)));
+  }
+
+  /**
+   * Returns a condition on a setting or on unseen code whose other way sends the same in a retry.
+   */
+  private Optional<Site> settingThatAvoids(
+      Divergence divergence, BranchChoices route, Redelivery usual) {
+    return usual.retry().choices().stream()
+        .filter(
+            choice ->
+                choice.kind() == Choice.Kind.OPAQUE
+                    && !usual.retry().choicesBeyond(usual.first()).contains(choice))
+        .limit(MOST_TURNS)
+        .filter(
+            choice ->
+                waysOn(route.against(choice)).stream()
+                    .limit(1)
+                    .anyMatch(
+                        other ->
+                            History.counts(other.first().events(), 1).containsKey(divergence.call())
+                                && other.divergences().isEmpty()))
+        .map(Choice::site)
+        .findFirst();
+  }
+}
