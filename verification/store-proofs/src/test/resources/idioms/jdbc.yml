@@ -55,10 +55,6 @@ idioms:
     advised: docs/mistakes.md
     code: |
       jdbc.update("UPDATE wallets SET status = 'PAID' WHERE id = ?", event.account());
-  increment:
-    retry: repeats
-    code: |
-      jdbc.update("UPDATE wallets SET total = total + ? WHERE id = ?", event.amount(), event.account());
   select-for-update-and-add:
     retry: repeats
     code: |
@@ -68,19 +64,10 @@ idioms:
     retry: harmless
     code: |
       jdbc.update("UPDATE wallets SET total = total + ?, status = 'PAID' WHERE id = ? AND status = 'NEW'", event.amount(), event.account());
-  insert-under-generated-id:
-    retry: repeats
-    code: |
-      jdbc.update("INSERT INTO notes (account) VALUES (?)", event.account());
   insert-under-random-id:
     retry: repeats
     code: |
       jdbc.update("INSERT INTO parcels (id, amount) VALUES (?, ?) ON CONFLICT DO NOTHING", UUID.randomUUID().toString(), event.amount());
-  insert-under-stable-id:
-    retry: fails
-    throws: DuplicateKeyException
-    code: |
-      jdbc.update("INSERT INTO parcels (id, amount) VALUES (?, ?)", event.account(), event.amount());
   batch-insert:
     retry: fails
     throws: DuplicateKeyException
@@ -115,10 +102,6 @@ idioms:
     advised: docs/mistakes.md
     code: |
       jdbc.update("INSERT INTO parcels (id, amount) VALUES (?, ?) ON CONFLICT (id) DO UPDATE SET amount = EXCLUDED.amount", event.account(), event.amount());
-  upsert-that-adds:
-    retry: repeats
-    code: |
-      jdbc.update("INSERT INTO parcels (id, amount) VALUES (?, ?) ON CONFLICT (id) DO UPDATE SET amount = parcels.amount + EXCLUDED.amount", event.account(), event.amount());
   count-of-merge-that-only-inserts:
     retry: harmless
     advised: external-effect-in-transaction
@@ -141,13 +124,6 @@ idioms:
     code: |
       if (jdbc.update("INSERT INTO processed_events (id, outcome) VALUES (?, 'paid') ON CONFLICT DO NOTHING", event.eventId()) > 0) {
         jdbc.update("UPDATE wallets SET total = total + ? WHERE id = ?", event.amount(), event.account());
-      }
-  count-of-do-nothing-skips-send:
-    retry: loses-send
-    code: |
-      if (jdbc.update("INSERT INTO processed_events (id, outcome) VALUES (?, 'paid') ON CONFLICT DO NOTHING", event.eventId()) > 0) {
-        jdbc.update("UPDATE wallets SET total = total + ? WHERE id = ?", event.amount(), event.account());
-        kafka.send("out", event.account());
       }
   stored-outcome-is-sent:
     retry: harmless

@@ -219,18 +219,10 @@ types:
     }
 
 idioms:
-  save-under-generated-id:
-    retry: repeats
-    code: |
-      notes.save(new Note(event.account()));
   save-all-under-generated-ids:
     retry: repeats
     code: |
       notes.saveAll(List.of(new Note(event.account())));
-  save-under-random-id:
-    retry: repeats
-    code: |
-      parcels.save(new Parcel(UUID.randomUUID().toString(), event.amount()));
   save-under-event-id:
     retry: harmless
     advised: docs/mistakes.md
@@ -243,16 +235,6 @@ idioms:
       for (String item : List.of("box", "lid")) {
         parcels.save(new Parcel(event.eventId() + "-" + item, event.amount()));
       }
-  save-with-unique-column:
-    retry: fails
-    throws: DataIntegrityViolationException
-    code: |
-      receipts.saveAndFlush(new Receipt(event.eventId()));
-  save-with-null-version:
-    retry: fails
-    throws: DataIntegrityViolationException
-    code: |
-      crates.save(new Crate(event.account()));
   save-with-primitive-version:
     retry: harmless
     code: |
@@ -262,57 +244,15 @@ idioms:
     throws: DataIntegrityViolationException
     code: |
       entities.persist(new Parcel(event.account(), event.amount()));
-  load-and-set:
-    retry: harmless
-    code: |
-      Wallet wallet = wallets.findById(event.account()).orElseThrow();
-      wallet.setStatus("PAID");
-      wallets.save(wallet);
-  load-and-add:
-    retry: repeats
-    code: |
-      Wallet wallet = wallets.findById(event.account()).orElseThrow();
-      wallet.setTotal(wallet.getTotal() + event.amount());
-      wallets.save(wallet);
   add-by-dirty-checking:
     retry: repeats
     code: |
       Wallet wallet = wallets.findById(event.account()).orElseThrow();
       wallet.setTotal(wallet.getTotal() + event.amount());
-  add-under-status:
-    retry: harmless
-    code: |
-      Wallet wallet = wallets.findById(event.account()).orElseThrow();
-      if (!"PAID".equals(wallet.getStatus())) {
-        wallet.setTotal(wallet.getTotal() + event.amount());
-        wallet.setStatus("PAID");
-        notes.save(new Note(event.account()));
-      }
-  status-skips-send:
-    retry: loses-send
-    code: |
-      Wallet wallet = wallets.findById(event.account()).orElseThrow();
-      if ("PAID".equals(wallet.getStatus())) {
-        return;
-      }
-      wallet.setStatus("PAID");
-      wallets.save(wallet);
   query-that-sets:
     retry: harmless
     code: |
       wallets.updateStatus(event.account(), "PAID");
-  query-that-adds:
-    retry: repeats
-    code: |
-      wallets.credit(event.account(), event.amount());
-  delete-by-id:
-    retry: harmless
-    code: |
-      wallets.deleteById(event.account());
-  delete-if-present:
-    retry: harmless
-    code: |
-      wallets.findById(event.account()).ifPresent(wallets::delete);
   find-or-create:
     retry: harmless
     code: |
@@ -331,12 +271,6 @@ idioms:
     retry: harmless
     code: |
       notes.findByAccount(event.account()).ifPresentOrElse(notes::save, () -> notes.save(new Note(event.account())));
-  count-before-save:
-    retry: harmless
-    code: |
-      if (notes.countByAccount(event.account()) == 0) {
-        notes.save(new Note(event.account()));
-      }
   delete-by-column:
     retry: harmless
     given: |
@@ -378,13 +312,6 @@ idioms:
       if (!receipts.existsByEventId(event.eventId())) {
         receipts.saveAndFlush(new Receipt(event.eventId()));
       }
-  exists-skips-send:
-    retry: loses-send
-    code: |
-      if (receipts.existsByEventId(event.eventId())) {
-        return;
-      }
-      receipts.saveAndFlush(new Receipt(event.eventId()));
   lookup-of-unrelated-row:
     retry: repeats
     code: |
@@ -420,12 +347,6 @@ idioms:
     code: |
       if (!processedEvents.existsById(event.eventId())) {
         processedEvents.save(new ProcessedEvent(event.eventId()));
-        wallets.credit(event.account(), event.amount());
-      }
-  count-of-native-insert:
-    retry: harmless
-    code: |
-      if (processedEvents.insertIfAbsent(event.eventId()) > 0) {
         wallets.credit(event.account(), event.amount());
       }
   count-of-native-upsert:

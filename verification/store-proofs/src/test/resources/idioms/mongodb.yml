@@ -82,21 +82,11 @@ types:
     public record Visit(String eventId, long time) {}
 
 idioms:
-  save-without-id:
-    retry: repeats
-    code: |
-      notes.save(new Note(event.account()));
   save-under-event-id:
     retry: harmless
     advised: external-effect-in-transaction
     code: |
       parcels.save(new Parcel(event.eventId(), event.amount()));
-  load-and-set:
-    retry: harmless
-    code: |
-      Wallet wallet = wallets.findById(event.account()).orElseThrow();
-      wallet.setStatus("PAID");
-      wallets.save(wallet);
   load-and-add:
     retry: repeats
     code: |
@@ -114,11 +104,6 @@ idioms:
     throws: DuplicateKeyException
     code: |
       cartons.save(new Carton(event.account()));
-  insert:
-    retry: fails
-    throws: DuplicateKeyException
-    code: |
-      parcels.insert(new Parcel(event.eventId(), event.amount()));
   insert-of-list:
     retry: fails
     throws: DuplicateKeyException
@@ -186,12 +171,6 @@ idioms:
       } catch (DuplicateKeyException known) {
         System.out.println("Known.");
       }
-  increment:
-    retry: repeats
-    code: |
-      mongo.updateFirst(
-          Query.query(Criteria.where("_id").is(event.account())),
-          new Update().inc("total", event.amount()), "wallets");
   guarded-update:
     retry: harmless
     advised: external-effect-in-transaction

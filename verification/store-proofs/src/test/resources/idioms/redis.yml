@@ -25,23 +25,11 @@ idioms:
     code: |
       redis.opsForValue().set("total:" + event.account(), "0");
       redis.expire("total:" + event.account(), Duration.ofDays(1));
-  delete:
-    retry: harmless
-    code: |
-      redis.delete("total:" + event.account());
-  increment:
-    retry: repeats
-    code: |
-      redis.opsForValue().increment("total:" + event.account(), event.amount());
   get-add-and-set:
     retry: repeats
     code: |
       long total = Long.parseLong(redis.opsForValue().get("total:" + event.account()));
       redis.opsForValue().set("total:" + event.account(), String.valueOf(total + event.amount()));
-  push:
-    retry: repeats
-    code: |
-      redis.opsForList().rightPush("queue:" + event.account(), event.eventId());
   pop:
     retry: repeats
     code: |
@@ -54,23 +42,10 @@ idioms:
     retry: repeats
     code: |
       redis.opsForZSet().add("jobs", UUID.randomUUID().toString(), event.amount());
-  has-key-skips-send:
-    retry: loses-send
-    code: |
-      if (Boolean.TRUE.equals(redis.hasKey("seen:" + event.eventId()))) {
-        return;
-      }
-      redis.opsForValue().set("seen:" + event.eventId(), "1");
   set-if-absent:
     retry: harmless
     code: |
       redis.opsForValue().setIfAbsent("seen:" + event.eventId(), "1", Duration.ofDays(7));
-  set-if-absent-skips-send:
-    retry: loses-send
-    code: |
-      if (Boolean.TRUE.equals(redis.opsForValue().setIfAbsent("seen:" + event.eventId(), "1", Duration.ofDays(7)))) {
-        kafka.send("out", event.account());
-      }
   find-or-create:
     retry: harmless
     code: |

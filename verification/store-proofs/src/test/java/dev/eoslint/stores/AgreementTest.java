@@ -24,7 +24,7 @@ final class AgreementTest {
   @MethodSource("dev.eoslint.stores.Idiom#selected")
   void theBuildFailsIfAndOnlyIfTheRetryDoesHarm(Idiom idiom, @TempDir Path folder)
       throws IOException {
-    Project.write(idiom, folder);
+    idiom.write(folder);
 
     LintResult result =
         LINTER.lint(new LintRequest(folder, List.of(folder), LintSettings.defaults()));

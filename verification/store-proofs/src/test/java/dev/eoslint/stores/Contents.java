@@ -1,16 +1,19 @@
 package dev.eoslint.stores;
 
+import static java.util.stream.Collectors.joining;
+
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoDatabase;
 import java.net.URI;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import org.bson.Document;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
-import redis.clients.jedis.Jedis;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+import redis.clients.jedis.JedisPooled;
 
 /** What a store has committed, as a connection beside the application sees it. */
 interface Contents {
@@ -18,15 +21,18 @@ interface Contents {
   static Contents of(Server server, int port) {
     String url = server.url(port);
     return switch (server) {
-      case POSTGRESQL -> new Tables(url, "public");
-      case MYSQL -> new Tables(url, "proof");
-      case MONGODB -> new Documents(url);
-      case REDIS -> new Keys(URI.create(url));
+      case POSTGRESQL -> new Tables(new SingleConnectionDataSource(url, true), "public");
+      case MYSQL -> new Tables(new SingleConnectionDataSource(url, true), "proof");
+      case MONGODB -> new Documents(MongoClients.create(url));
+      case REDIS -> new Keys(new JedisPooled(URI.create(url)));
     };
   }
 
   /** Removes all data, tables and indexes. */
   void clear();
+
+  /** Removes all data, and keeps tables and indexes. */
+  void empty();
 
   /** Runs a command in the store's own language. */
   void execute(String command);
@@ -34,11 +40,9 @@ interface Contents {
   /** Returns one line for each row, document or key, sorted. */
   List<String> read();
 
-  record Tables(JdbcTemplate jdbc, String schema) implements Contents {
+  void close();
 
-    Tables(String url, String schema) {
-      this(new JdbcTemplate(new DriverManagerDataSource(url)), schema);
-    }
+  record Tables(SingleConnectionDataSource source, String schema) implements Contents {
 
     @Override
     public void clear() {
@@ -49,83 +53,118 @@ interface Contents {
     }
 
     @Override
+    public void empty() {
+      execute(names().stream().map("DELETE FROM %s;"::formatted).collect(joining()));
+    }
+
+    @Override
     public void execute(String command) {
-      jdbc.execute(command);
+      jdbc().execute(command);
     }
 
     @Override
     public List<String> read() {
       return names().stream()
-          .flatMap(name -> jdbc.queryForList("TABLE " + name).stream().map(row -> name + row))
+          .flatMap(name -> jdbc().queryForList("TABLE " + name).stream().map(row -> name + row))
           .sorted()
           .toList();
     }
 
+    @Override
+    public void close() {
+      source.destroy();
+    }
+
     private List<String> names() {
-      return jdbc.queryForList(
-          "SELECT table_name FROM information_schema.tables WHERE table_schema = ?",
-          String.class,
-          schema);
+      return jdbc()
+          .queryForList(
+              "SELECT table_name FROM information_schema.tables WHERE table_schema = ?",
+              String.class,
+              schema);
+    }
+
+    private JdbcTemplate jdbc() {
+      return new JdbcTemplate(source);
     }
   }
 
-  record Documents(String url) implements Contents {
+  record Documents(MongoClient client) implements Contents {
 
     @Override
     public void clear() {
-      try (MongoClient client = MongoClients.create(url)) {
-        MongoDatabase admin = client.getDatabase("admin");
-        if (!admin.runCommand(new Document("hello", 1)).containsKey("setName")) {
-          admin.runCommand(new Document("replSetInitiate", new Document()));
-        }
-        client.getDatabase("proof").drop();
+      MongoDatabase admin = client.getDatabase("admin");
+      if (!admin.runCommand(new Document("hello", 1)).containsKey("setName")) {
+        admin.runCommand(new Document("replSetInitiate", new Document()));
+      }
+      database().drop();
+    }
+
+    @Override
+    public void empty() {
+      for (String name : database().listCollectionNames()) {
+        database().getCollection(name).deleteMany(new Document());
       }
     }
 
     @Override
     public void execute(String command) {
-      try (MongoClient client = MongoClients.create(url)) {
-        client.getDatabase("proof").runCommand(Document.parse(command));
-      }
+      database().runCommand(Document.parse(command));
     }
 
     @Override
     public List<String> read() {
       List<String> all = new ArrayList<>();
-      try (MongoClient client = MongoClients.create(url)) {
-        MongoDatabase database = client.getDatabase("proof");
-        for (String name : database.listCollectionNames()) {
-          database.getCollection(name).find().map(each -> name + each.toJson()).into(all);
-        }
+      for (String name : database().listCollectionNames()) {
+        database().getCollection(name).find().map(each -> name + new TreeMap<>(each)).into(all);
       }
       return all.stream().sorted().toList();
     }
+
+    @Override
+    public void close() {
+      client.close();
+    }
+
+    private MongoDatabase database() {
+      return client.getDatabase("proof");
+    }
   }
 
-  record Keys(URI url) implements Contents {
+  record Keys(JedisPooled redis) implements Contents {
 
     @Override
     public void clear() {
-      try (Jedis redis = new Jedis(url)) {
-        redis.flushAll();
-      }
+      redis.flushAll();
+    }
+
+    @Override
+    public void empty() {
+      clear();
     }
 
     @Override
     public void execute(String command) {
-      try (Jedis redis = new Jedis(url)) {
-        redis.eval(command);
-      }
+      redis.eval(command);
     }
 
     @Override
     public List<String> read() {
-      try (Jedis redis = new Jedis(url)) {
-        return redis.keys("*").stream()
-            .map(key -> key + "=" + HexFormat.of().formatHex(redis.dump(key)))
-            .sorted()
-            .toList();
-      }
+      return redis.keys("*").stream().map(key -> key + "=" + valueOf(key)).sorted().toList();
+    }
+
+    @Override
+    public void close() {
+      redis.close();
+    }
+
+    private Object valueOf(String key) {
+      return switch (redis.type(key)) {
+        case "list" -> redis.lrange(key, 0, -1);
+        case "set" -> new TreeSet<>(redis.smembers(key));
+        case "zset" -> redis.zrangeWithScores(key, 0, -1);
+        case "hash" -> new TreeMap<>(redis.hgetAll(key));
+        default -> redis.get(key);
+      };
     }
   }
 }

@@ -3,74 +3,59 @@ package dev.eoslint.stores;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.springframework.boot.SpringBootVersion;
 
 /**
- * The body of a listener, with what it needs around it. The module's README lists the keys.
+ * The body of a listener, with what it needs around it.
  *
- * @param keys those of its entry, over those of its file
+ * @param parts the keys of its entry, over those of its file
  */
-record Idiom(String name, Map<?, ?> keys) {
+record Idiom(String name, Parts parts) {
 
   private static final Path FOLDER = Path.of("src/test/resources/idioms");
 
   /** Returns the idioms whose names match {@code -Didioms}, by default all. */
   static List<Idiom> selected() throws IOException {
-    List<Idiom> all = new ArrayList<>();
-    try (Stream<Path> files = Files.list(FOLDER)) {
-      for (Path file : files.sorted().toList()) {
-        all.addAll(in(file));
-      }
-    }
     Pattern wanted = Pattern.compile(System.getProperty("idioms", ""));
-    return all.stream().filter(idiom -> wanted.matcher(idiom.name).find()).toList();
+    try (Stream<Path> files = Files.list(FOLDER)) {
+      return files
+          .sorted()
+          .flatMap(Idiom::in)
+          .filter(idiom -> wanted.matcher(idiom.name).find())
+          .toList();
+    }
   }
 
-  private static List<Idiom> in(Path file) throws IOException {
-    Map<?, ?> shared =
-        (Map<?, ?>) new Load(LoadSettings.builder().build()).loadFromString(Files.readString(file));
+  private static Stream<Idiom> in(Path file) {
+    Parts shared = Parts.read(file);
     String prefix = file.getFileName().toString().replace(".yml", "/");
-    List<Idiom> idioms = new ArrayList<>();
-    for (Map.Entry<?, ?> entry : ((Map<?, ?>) shared.get("idioms")).entrySet()) {
-      Map<Object, Object> keys = new HashMap<>(shared);
-      keys.putAll((Map<?, ?>) entry.getValue());
-      idioms.add(new Idiom(prefix + entry.getKey(), keys));
-    }
-    return idioms;
+    return shared.under("idioms").keys().entrySet().stream()
+        .map(
+            entry -> new Idiom(prefix + entry.getKey(), shared.with((Map<?, ?>) entry.getValue())));
+  }
+
+  /** Writes its service, in which a send follows the code unless that has one. */
+  Project write(Path root) throws IOException {
+    Project project = new Project(parts, SpringBootVersion.getVersion(), root);
+    String code = text("code").strip();
+    String send = Project.mentions(code, "kafka") ? "" : "\nkafka.send(\"out\", event.account());";
+    project.write(
+        Map.of(
+            "Intake",
+            project.listener("Intake", "String", !text("manager").isEmpty(), code + send)));
+    return project;
   }
 
   Retry retry() {
-    return Retry.valueOf(constant("retry"));
+    return Retry.valueOf(parts.constant("retry"));
   }
 
-  Server server() {
-    return Server.valueOf(constant("server"));
-  }
-
-  /** Returns the empty string for a missing key. */
   String text(String key) {
-    return keys.containsKey(key) ? keys.get(key).toString() : "";
-  }
-
-  Map<String, String> table(String key) {
-    Map<String, String> table = new TreeMap<>();
-    if (keys.get(key) instanceof Map<?, ?> entries) {
-      entries.forEach((name, value) -> table.put(name.toString(), value.toString()));
-    }
-    return table;
-  }
-
-  private String constant(String key) {
-    return text(key).toUpperCase(Locale.ROOT).replace('-', '_');
+    return parts.text(key);
   }
 
   @Override

@@ -9,10 +9,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.springframework.boot.SpringBootVersion;
 
-/** The Spring Boot service around an idiom. The same files are linted and run. */
-record Project(Idiom idiom, Path root) {
+/**
+ * The Spring Boot service around some listeners. The same files are linted and run.
+ *
+ * @param boot the version of Spring Boot
+ */
+record Project(Parts parts, String boot, Path root) {
 
   private static final String IMPORTS =
       """
@@ -30,11 +33,11 @@ record Project(Idiom idiom, Path root) {
       org.springframework.transaction.annotation.Transactional
       """;
 
-  static Project write(Idiom idiom, Path root) throws IOException {
-    Project project = new Project(idiom, root);
-    project.writeFiles();
-    return project;
-  }
+  private static final Map<String, String> COMMON_TYPES =
+      Map.of(
+          "Event", "public record Event(String eventId, String account, long amount) {}\n",
+          "Reply", "public record Reply(String id, boolean approved) {}\n",
+          "Refusal", "public class Refusal extends IllegalStateException {}\n");
 
   Path sources() {
     return root.resolve("src/main/java/example");
@@ -44,20 +47,20 @@ record Project(Idiom idiom, Path root) {
     return root.resolve("src/main/resources");
   }
 
-  private void writeFiles() throws IOException {
+  /** Writes the project with these classes, and with the types that they mention. */
+  void write(Map<String, String> classes) throws IOException {
     Files.createDirectories(sources());
     Files.createDirectories(resources());
     Files.writeString(root.resolve("pom.xml"), pom());
     Files.writeString(resources().resolve("application.properties"), properties());
-    if (!idiom.text("schema").isEmpty()) {
-      Files.writeString(resources().resolve("schema.sql"), idiom.text("schema"));
+    if (!parts.text("schema").isEmpty()) {
+      Files.writeString(resources().resolve("schema.sql"), parts.text("schema"));
     }
     Map<String, String> types = new TreeMap<>();
     add("App", "@SpringBootApplication\npublic class App {}\n", types);
-    add("Event", "public record Event(String eventId, String account, long amount) {}\n", types);
-    add("Intake", listener(), types);
-    if (!idiom.text("beans").isEmpty()) {
-      String beans = idiom.text("beans").indent(2);
+    classes.forEach((name, source) -> add(name, source, types));
+    if (!parts.text("beans").isEmpty()) {
+      String beans = parts.text("beans").indent(2);
       add("Beans", "@Configuration\npublic class Beans {\n" + beans + "}\n", types);
     }
     for (Map.Entry<String, String> type : types.entrySet()) {
@@ -67,81 +70,111 @@ record Project(Idiom idiom, Path root) {
 
   private void add(String name, String source, Map<String, String> types) {
     types.put(name, source);
-    for (Map.Entry<String, String> other : idiom.table("types").entrySet()) {
+    Map<String, String> known = parts.table("types");
+    known.putAll(COMMON_TYPES);
+    for (Map.Entry<String, String> other : known.entrySet()) {
       if (!types.containsKey(other.getKey()) && mentions(source, other.getKey())) {
         add(other.getKey(), other.getValue(), types);
       }
     }
   }
 
-  private String listener() {
-    String code = idiom.text("code").strip();
-    String fields =
-        idiom.table("fields").entrySet().stream()
-            .filter(field -> mentions(code, field.getKey()))
-            .map(field -> "  @Autowired %s %s;\n".formatted(field.getValue(), field.getKey()))
-            .collect(joining());
-    String manager = idiom.text("manager");
-    String send = mentions(code, "kafka") ? "" : "\nkafka.send(\"out\", event.account());";
+  /**
+   * Returns the class of a listener.
+   *
+   * @param values the type of what it sends
+   */
+  String listener(String name, String values, boolean transactional, String code) {
     return """
-    @Component
-    public class Intake {
-      @Autowired KafkaTemplate<String, String> kafka;
-    %s
-      @KafkaListener(topics = "in", groupId = "intake")
-      %spublic void on(Event event) throws Exception {
-    %s  }
-    }
-    """
+        @Component
+        public class %s {
+          @Autowired KafkaTemplate<String, %s> kafka;
+        %s
+          @KafkaListener(topics = "in", groupId = "intake")
+          %spublic void on(Event event) throws Exception {
+        %s  }
+        }
+        """
         .formatted(
-            fields,
-            manager.isEmpty() ? "" : "@Transactional(\"%s\")\n  ".formatted(manager),
-            (code + send).indent(4));
+            name, values, fieldsOf(code), transactional ? transaction() : "", code.indent(4));
+  }
+
+  /** Returns a bean with one method, which is transactional if the store has a manager. */
+  String service(String name, String signature, String code) {
+    return """
+        @Component
+        public class %s {
+        %s
+          %spublic %s {
+        %s  }
+        }
+        """
+        .formatted(name, fieldsOf(code), transaction(), signature, code.indent(4));
+  }
+
+  private String fieldsOf(String code) {
+    return parts.table("fields").entrySet().stream()
+        .filter(field -> mentions(code.replaceAll("\"[^\"]*\"", ""), field.getKey()))
+        .map(field -> "  @Autowired %s %s;\n".formatted(field.getValue(), field.getKey()))
+        .collect(joining());
+  }
+
+  private String transaction() {
+    String manager = parts.text("manager");
+    return manager.isEmpty() ? "" : "@Transactional(\"%s\")\n  ".formatted(manager);
   }
 
   private String withImports(String source) {
-    return Stream.of((IMPORTS + idiom.text("imports")).split("\\s+", 0))
+    return Stream.of((IMPORTS + parts.text("imports")).split("\\s+", 0))
         .filter(name -> mentions(source, name.substring(name.lastIndexOf('.') + 1)))
+        .map(name -> boot.startsWith("2.") ? name.replace("jakarta.", "javax.") : name)
         .map("import %s;\n"::formatted)
         .collect(joining("", "package example;\n\n", "\n" + source));
   }
 
-  private static boolean mentions(String source, String name) {
+  static boolean mentions(String source, String name) {
     return Pattern.compile("\\b" + name + "\\b").matcher(source).find();
   }
 
   private String properties() {
     return """
-    spring.kafka.consumer.isolation-level=read_committed
-    spring.kafka.producer.transaction-id-prefix=intake-${random.uuid}-
-    %s%s
-    %s
-    """
-        .formatted(idiom.server().setting(), idiom.text("url"), idiom.text("properties"));
+        spring.kafka.consumer.isolation-level=read_committed
+        spring.kafka.producer.transaction-id-prefix=intake-${random.uuid}-
+        %s%s
+        %s
+        """
+        .formatted(parts.server().setting(boot), parts.text("url"), parts.text("properties"));
   }
 
   private String pom() {
+    String starter = "org.springframework.boot:spring-boot-starter-";
+    String dependencies =
+        Stream.of(
+                starter + parts.text("starter"),
+                boot.startsWith("4.")
+                    ? starter + "kafka"
+                    : "org.springframework.kafka:spring-kafka",
+                parts.server() == Server.POSTGRESQL ? "org.postgresql:postgresql" : "")
+            .filter(artifact -> !artifact.isEmpty())
+            .map(artifact -> artifact.replace(":", "</groupId><artifactId>"))
+            .map("    <dependency><groupId>%s</artifactId></dependency>\n"::formatted)
+            .collect(joining());
     return """
-    <project>
-      <modelVersion>4.0.0</modelVersion>
-      <parent>
-        <groupId>org.springframework.boot</groupId>
-        <artifactId>spring-boot-starter-parent</artifactId>
-        <version>%s</version>
-      </parent>
-      <artifactId>intake</artifactId>
-      <dependencies>
-        <dependency>
-          <groupId>org.springframework.boot</groupId>
-          <artifactId>spring-boot-starter-%s</artifactId>
-        </dependency>
-        <dependency>
-          <groupId>org.springframework.kafka</groupId>
-          <artifactId>spring-kafka</artifactId>
-        </dependency>
-      </dependencies>
-    </project>
-    """
-        .formatted(SpringBootVersion.getVersion(), idiom.text("starter"));
+        <project>
+          <modelVersion>4.0.0</modelVersion>
+          <parent>
+            <groupId>org.springframework.boot</groupId>
+            <artifactId>spring-boot-starter-parent</artifactId>
+            <version>%s</version>
+          </parent>
+          <artifactId>intake</artifactId>
+          <properties>
+            <java.version>17</java.version>
+          </properties>
+          <dependencies>
+        %s  </dependencies>
+        </project>
+        """
+        .formatted(boot, dependencies);
   }
 }

@@ -23,6 +23,7 @@ final class RunningServer {
   private final boolean asRoot = Files.getAttribute(folder, "unix:uid").equals(0);
   private final int port;
   private Process process;
+  private Contents contents;
 
   RunningServer(Server server) throws IOException {
     this.server = server;
@@ -39,7 +40,7 @@ final class RunningServer {
   }
 
   Contents contents() {
-    return Contents.of(server, port);
+    return contents;
   }
 
   void start() throws IOException, InterruptedException {
@@ -50,6 +51,7 @@ final class RunningServer {
     }
     process = run(server.start());
     // The deadline only ends a hang.
+    contents = Contents.of(server, port);
     Instant deadline = Instant.now().plusSeconds(180);
     while (true) {
       try {
@@ -66,6 +68,7 @@ final class RunningServer {
 
   void stop() throws IOException, InterruptedException {
     if (process != null) {
+      contents.close();
       // A member of a replica set would take 15 seconds to leave it.
       if (server == Server.MONGODB) {
         process.destroyForcibly();

@@ -3,9 +3,7 @@ package dev.eoslint.stores;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
@@ -19,22 +17,20 @@ import org.junit.jupiter.params.provider.MethodSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class SecondRunTest {
 
-  private final Map<Server, RunningServer> servers = new EnumMap<>(Server.class);
+  private final Servers servers = new Servers();
 
   @AfterAll
   void stopServers() throws Exception {
-    for (RunningServer server : servers.values()) {
-      server.stop();
-    }
+    servers.stop();
   }
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("dev.eoslint.stores.Idiom#selected")
   void theRetryDoesWhatTheIdiomSays(Idiom idiom, @TempDir Path folder) throws Exception {
-    RunningServer server = running(idiom.server());
+    RunningServer server = servers.running(idiom.parts().server());
     Contents store = server.contents();
     store.clear();
-    try (Service service = new Service(Project.write(idiom, folder))) {
+    try (Service service = new Service(idiom.write(folder))) {
       service.start(idiom.text("starter"), server.port());
       idiom.text("given").lines().forEach(store::execute);
       List<String> before = store.read();
@@ -67,13 +63,5 @@ final class SecondRunTest {
       return Retry.FAILS;
     }
     return second.sent().equals(first.sent()) ? Retry.HARMLESS : Retry.LOSES_SEND;
-  }
-
-  private RunningServer running(Server server) throws Exception {
-    if (!servers.containsKey(server)) {
-      servers.put(server, new RunningServer(server));
-      servers.get(server).start();
-    }
-    return servers.get(server);
   }
 }

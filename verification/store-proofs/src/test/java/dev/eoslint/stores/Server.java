@@ -41,9 +41,13 @@ enum Server {
     this.start = start;
   }
 
-  /** Returns the line of {@code application.properties} that leads to it. */
-  String setting() {
-    return key + "=" + url.replace("PORT", "${store.port}");
+  /** Returns the line of {@code application.properties} that leads to it in a Boot version. */
+  String setting(String boot) {
+    String name =
+        boot.startsWith("2.")
+            ? key.replace("data.redis", "redis")
+            : boot.startsWith("4.") ? key.replace("data.mongodb", "mongodb") : key;
+    return name + "=" + url.replace("PORT", "${store.port}");
   }
 
   String url(int port) {

@@ -141,7 +141,7 @@ final class Service implements AutoCloseable {
     try (Stream<Path> sources = Files.list(project.sources())) {
       var units = FILES.getJavaFileObjectsFromPaths(sources.toList());
       boolean compiled = COMPILER.getTask(errors, FILES, null, options, null, units).call();
-      assertThat(compiled).as("%s: %s", project.idiom(), errors).isTrue();
+      assertThat(compiled).as("%s", errors).isTrue();
     }
     return classes;
   }

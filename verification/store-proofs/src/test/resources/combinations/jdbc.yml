@@ -1,0 +1,84 @@
+server: postgresql
+starter: jdbc
+manager: transactionManager
+beans: |
+  @Bean @Primary JdbcTransactionManager transactionManager(DataSource source) { return new JdbcTransactionManager(source); }
+schema: |
+  CREATE TABLE accounts (id VARCHAR(64) PRIMARY KEY, total BIGINT, status VARCHAR(16), label VARCHAR(64), tags JSONB);
+  CREATE TABLE holds (id VARCHAR(64) PRIMARY KEY);
+  CREATE TABLE carts (id VARCHAR(64) PRIMARY KEY);
+  CREATE TABLE receipts (id VARCHAR(64) PRIMARY KEY);
+  CREATE TABLE notes (serial BIGSERIAL PRIMARY KEY, account VARCHAR(64));
+  CREATE TABLE parcels (id VARCHAR(64) PRIMARY KEY, amount BIGINT);
+given: |
+  INSERT INTO accounts VALUES ('ann', 100, 'PENDING', NULL, '{}'); INSERT INTO holds VALUES ('ann'); INSERT INTO carts VALUES ('ann')
+imports: |
+  javax.sql.DataSource
+  org.springframework.context.annotation.Primary
+  org.springframework.jdbc.core.JdbcTemplate
+  org.springframework.jdbc.support.JdbcTransactionManager
+fields:
+  jdbc: JdbcTemplate
+
+checks:
+  receipts-counted:
+    before: int known = jdbc.queryForObject("SELECT count(*) FROM receipts WHERE id = ?", Integer.class, id);
+    seen: known > 0
+    fresh: known == 0
+    mark: jdbc.update("INSERT INTO receipts (id) VALUES (?)", id);
+  receipts-listed:
+    seen: '!jdbc.queryForList("SELECT id FROM receipts WHERE id = ?", id).isEmpty()'
+    fresh: jdbc.queryForList("SELECT id FROM receipts WHERE id = ?", id).isEmpty()
+    mark: jdbc.update("INSERT INTO receipts (id) VALUES (?)", id);
+  receipt-inserted:
+    before: int inserted = jdbc.update("INSERT INTO receipts (id) VALUES (?) ON CONFLICT DO NOTHING", id);
+    seen: inserted == 0
+    fresh: inserted == 1
+  receipt-upserted:
+    before: int written = jdbc.update("INSERT INTO receipts (id) VALUES (?) ON CONFLICT (id) DO UPDATE SET id = EXCLUDED.id", id);
+    seen: written == 0
+    fresh: written > 0
+  status-pending:
+    before: String status = jdbc.queryForObject("SELECT status FROM accounts WHERE id = ?", String.class, event.account());
+    seen: '!"PENDING".equals(status)'
+    fresh: '"PENDING".equals(status)'
+    mark: jdbc.update("UPDATE accounts SET status = 'APPROVED' WHERE id = ?", event.account());
+  status-closed:
+    before: String status = jdbc.queryForObject("SELECT status FROM accounts WHERE id = ?", String.class, event.account());
+    seen: '"CLOSED".equals(status)'
+    fresh: '!"CLOSED".equals(status)'
+    mark: jdbc.update("UPDATE accounts SET status = 'APPROVED' WHERE id = ?", event.account());
+  balance:
+    before: long balance = jdbc.queryForObject("SELECT total FROM accounts WHERE id = ?", Long.class, event.account());
+    seen: balance < event.amount()
+    fresh: balance >= event.amount()
+  status-moved:
+    before: int moved = jdbc.update("UPDATE accounts SET status = 'APPROVED' WHERE id = ? AND status = 'PENDING'", event.account());
+    seen: moved == 0
+    fresh: moved > 0
+  status-set:
+    before: int matched = jdbc.update("UPDATE accounts SET status = 'APPROVED' WHERE id = ?", event.account());
+    seen: matched == 0
+    fresh: matched == 1
+  hold-deleted:
+    seen: jdbc.update("DELETE FROM holds WHERE id = ?", event.account()) == 0
+    fresh: jdbc.update("DELETE FROM holds WHERE id = ?", event.account()) > 0
+  holds-counted:
+    before: int held = jdbc.queryForObject("SELECT count(*) FROM holds WHERE id = ?", Integer.class, event.account());
+    seen: held == 0
+    fresh: held > 0
+    mark: jdbc.update("DELETE FROM holds WHERE id = ?", event.account());
+
+writes:
+  set: jdbc.update("UPDATE accounts SET label = ? WHERE id = ?", event.eventId(), event.account());
+  subtract: jdbc.update("UPDATE accounts SET total = total - ? WHERE id = ?", event.amount(), event.account());
+  merge-json: jdbc.update("UPDATE accounts SET tags = tags || jsonb_build_object('amount', ?) WHERE id = ?", event.amount(), event.account());
+  insert-under-id: jdbc.update("INSERT INTO parcels (id, amount) VALUES (?, ?)", id, event.amount());
+  insert-under-generated-id: jdbc.update("INSERT INTO notes (account) VALUES (?)", event.account());
+  upsert: jdbc.update("INSERT INTO parcels (id, amount) VALUES (?, ?) ON CONFLICT (id) DO UPDATE SET amount = EXCLUDED.amount", id, event.amount());
+  upsert-that-adds: jdbc.update("INSERT INTO parcels (id, amount) VALUES (?, ?) ON CONFLICT (id) DO UPDATE SET amount = parcels.amount + EXCLUDED.amount", id, event.amount());
+  delete: jdbc.update("DELETE FROM carts WHERE id = ?", event.account());
+
+reads:
+  status: jdbc.queryForObject("SELECT status FROM accounts WHERE id = ?", String.class, event.account())
+  total: jdbc.queryForObject("SELECT total FROM accounts WHERE id = ?", Long.class, event.account())
