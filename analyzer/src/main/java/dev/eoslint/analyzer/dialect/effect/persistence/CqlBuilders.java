@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Spells the inserts and increments of Cassandra's {@code QueryBuilder} as text, and collects the
- * statements of a batch. Any other statement of that builder stays unknown.
+ * Spells the inserts of Cassandra's {@code QueryBuilder} as text, and the tables and columns of its
+ * queries and updates. It also collects the statements of a batch. All else stays unknown.
  *
  * <p>Source: the manuals of versions 3 and 4 of the DataStax Java driver.
  */
@@ -25,6 +25,7 @@ public final class CqlBuilders implements ThirdPartySemantics {
   private static final String BUILDER = DRIVER + "oss.driver.api.querybuilder.";
   private static final String INSERT = BUILDER + "insert.RegularInsert";
   private static final String UPDATE = BUILDER + "update.Update";
+  private static final String SELECT = BUILDER + "select.Select";
   private static final String MARKER = BUILDER + "BindMarker";
   private static final String BATCH = DRIVER + "oss.driver.api.core.cql.BatchStatement";
 
@@ -59,6 +60,7 @@ public final class CqlBuilders implements ThirdPartySemantics {
                 switch (object.type().name()) {
                   case INSERT, MUTABLE_INSERT -> Optional.of(onInsert(Draft.of(object), call));
                   case UPDATE -> onUpdate(Draft.of(object), call);
+                  case SELECT -> onSelect(Draft.of(object), call);
                   case BATCH -> onBatch(Draft.of(object), call);
                   default -> Optional.empty();
                 });
@@ -91,8 +93,10 @@ public final class CqlBuilders implements ThirdPartySemantics {
                   Map.of(TABLE, name, COLUMNS, none, VALUES, none, CONDITION, none)));
       case "update" ->
           owner.startsWith(BUILDER)
-              ? Optional.of(call.newObject(UPDATE, Map.of(TABLE, name)))
+              ? Optional.of(
+                  call.newObject(UPDATE, Map.of(TABLE, name, COLUMNS, none, VALUES, none)))
               : Optional.empty();
+      case "selectFrom" -> Optional.of(select(name, "*", call));
       case "literal" -> call.argument(0);
       case "bindMarker" -> Optional.of(call.newObject(MARKER, Map.of(MARKER, name)));
       case "now", "uuid", "currentTimeUuid", "currentTimestamp" ->
@@ -147,16 +151,46 @@ public final class CqlBuilders implements ThirdPartySemantics {
     }
   }
 
+  private static AbstractValue select(AbstractValue table, String columns, Invocation call) {
+    Draft select = Draft.empty();
+    select.attributes().put(TABLE, table);
+    select.attributes().put(COLUMNS, CallObjects.constant(columns));
+    select.sql(CallObjects.constant("SELECT " + columns + " FROM " + text(TABLE, select)));
+    return call.newObject(SELECT, select.attributes());
+  }
+
+  /** Returns the query with one more column, if that is what the call adds. */
+  private static Optional<AbstractValue> onSelect(Draft select, Invocation call) {
+    String before = text(COLUMNS, select);
+    String column = call.argumentOrOpaque(0).text().orElse("*");
+    return Optional.ofNullable(select.attributes().get(TABLE))
+        .filter(any -> call.method().equals("column"))
+        .map(table -> select(table, before.equals("*") ? column : before + "," + column, call));
+  }
+
   /** An update with a condition is not followed, since that may stop a retry. */
   private static Optional<AbstractValue> onUpdate(Draft update, Invocation call) {
     String method = call.method();
+    Optional<String> column = call.argumentOrOpaque(0).text();
     if (method.equals("increment")
         || method.equals("decrement")
         || method.endsWith("pendListElement")) {
-      call.argumentOrOpaque(0)
-          .text()
-          .map(column -> "UPDATE %s SET %s = %s + ?".formatted(text(TABLE, update), column, column))
-          .ifPresent(sql -> update.sql(CallObjects.constant(sql)));
+      column.ifPresent(name -> append(VALUES, "%s = %s + ?".formatted(name, name), update));
+    } else if (method.equals("setColumn") && column.isPresent()) {
+      append(COLUMNS, column.get() + " = :" + column.get(), update);
+      update.parameter(CallObjects.constant(column.get()), call.argumentOrOpaque(1));
+    } else if (method.equals("build")) {
+      update.parameters(call.arguments());
+    }
+    // One addition decides. Without any, the parts that are not spelled still may.
+    String additions = text(VALUES, update);
+    if (!additions.isEmpty() || !text(COLUMNS, update).isEmpty()) {
+      update.sql(
+          CallObjects.constant(
+              "UPDATE %s SET %s"
+                  .formatted(
+                      text(TABLE, update),
+                      additions.isEmpty() ? text(COLUMNS, update) + " " + HOLE : additions)));
     }
     return method.startsWith("if")
         ? Optional.empty()

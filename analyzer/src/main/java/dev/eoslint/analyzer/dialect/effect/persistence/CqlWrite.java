@@ -1,15 +1,20 @@
 package dev.eoslint.analyzer.dialect.effect.persistence;
 
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
+import dev.eoslint.analyzer.dialect.effect.guard.Computed;
+import dev.eoslint.analyzer.dialect.effect.guard.Store;
+import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteJudge;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteOperation;
 import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
+import dev.eoslint.analyzer.dialect.effect.sql.SqlClassifier;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.Value;
 import java.util.List;
 import java.util.Locale;
@@ -19,6 +24,7 @@ import java.util.stream.Stream;
 
 /** Describes a statement for Cassandra, where an insert replaces the row with its primary key. */
 record CqlWrite(SqlWrite sql, Invocation call) {
+  private static final String HOLE = String.valueOf(SqlClassifier.HOLE);
 
   WriteDescription describe() {
     return ofBatch().orElseGet(this::ofOne);
@@ -38,13 +44,40 @@ record CqlWrite(SqlWrite sql, Invocation call) {
                 text -> SqlWrite.text(text.asValue()).toUpperCase(Locale.ROOT).contains("IF "));
     return members.stream()
         .filter(any -> !conditional)
-        .map(member -> new CqlWrite(SqlWrite.of(member, call.state()), call).ofOne())
+        .map(member -> new CqlWrite(TypedStatements.of(member, call), call).ofOne())
         .filter(
             write -> WriteJudge.judge(write).repetition() == Effect.Repetition.ADDS_ANOTHER_EFFECT)
         .findFirst();
   }
 
   private WriteDescription ofOne() {
+    return byKey().rewriting(writtenBack());
+  }
+
+  /**
+   * Names a column whose new value is calculated from its old one. A read of a column of that name
+   * counts unless it is seen to be of another table, since shared code often hides the table.
+   */
+  private Optional<String> writtenBack() {
+    Store table = Store.of(EffectKind.NOSQL.domain(), table().contains(HOLE) ? "" : table());
+    String text = sql.draft().sql().map(it -> SqlWrite.text(it.asValue())).orElse("");
+    if (text.toUpperCase(Locale.ROOT).contains(" IF ")) {
+      // The condition may stop a retry.
+      return Optional.empty();
+    }
+    return Computed.operandsOf(sql.draft().attributes().values(), call.state())
+        .filter(read -> read.store().mayBe(table))
+        .flatMap(read -> read.column().stream())
+        .filter(column -> !IdempotencyNames.isBookkeeping(column))
+        .filter(
+            column ->
+                sql.shape().assigns(column)
+                    || sql.statement().row().columns().stream().anyMatch(column::equalsIgnoreCase))
+        .findFirst()
+        .map(column -> "'" + column + "'");
+  }
+
+  private WriteDescription byKey() {
     List<String> columns = sql.statement().row().columns();
     if (!sql.shape().inserts() || columns.isEmpty()) {
       return newKeyOfUpdate().map(CqlWrite::under).orElseGet(() -> sql.describe(call));

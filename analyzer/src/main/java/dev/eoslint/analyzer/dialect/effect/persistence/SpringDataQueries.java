@@ -81,7 +81,7 @@ record SpringDataQueries(EffectReporter reporter) {
     Draft draft = Draft.empty();
     draft.sql(value(query.get(), "value", method, invocation));
     StatementExecutions.bind(method, invocation, draft);
-    SqlWrite sql = SqlWrite.of(draft, invocation.state());
+    SqlWrite sql = TypedStatements.of(draft, invocation);
     reporter.happens(kind, call, sql.describe(invocation), invocation);
     AbstractValue result = CallObjects.typed(method, invocation);
     return Optional.of(sql.access(repository.kind().domain(), call, result, reporter, invocation));

@@ -48,7 +48,7 @@ public record StatementExecutions(EffectReporter reporter) {
    * @return the result, on which decisions can be recognised
    */
   AbstractValue execute(Draft draft, String call, AbstractValue result, Invocation invocation) {
-    SqlWrite sql = SqlWrite.of(draft, invocation.state());
+    SqlWrite sql = TypedStatements.of(draft, invocation);
     reporter.happens(EffectKind.SQL, call, sql.describe(invocation), invocation);
     return sql.access(FailureDomain.RELATIONAL_DATABASE, call, result, reporter, invocation);
   }

@@ -181,7 +181,7 @@ public record StatementSteps(
     if (invocation.arguments().stream().anyMatch(objects::isKeyHolder)) {
       draft.mark(Draft.Mark.GENERATED_KEY);
     }
-    SqlWrite sql = SqlWrite.of(draft, invocation.state());
+    SqlWrite sql = TypedStatements.of(draft, invocation);
     EffectKind kind = outcome.kind().orElse(EffectKind.SQL);
     WriteDescription write =
         kind == EffectKind.NOSQL

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.effect.persistence;
 
+import dev.eoslint.analyzer.dialect.effect.sql.ColumnTypes;
 import dev.eoslint.analyzer.dialect.effect.sql.Schema;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
@@ -46,6 +47,10 @@ public final class TableKeys implements ThirdPartySemantics {
   /** Returns whether the schema has the table, and no unique key within {@code columns}. */
   boolean lacksKey(String table, List<String> columns) {
     return !columns.isEmpty() && !schema.get().hasKeyWithin(table, columns).orElse(true);
+  }
+
+  ColumnTypes columnTypes() {
+    return schema.get().types();
   }
 
   /** Returns whether the schema has the table. */

@@ -51,7 +51,7 @@ final class Assignments {
   }
 
   /** Returns the statement with these assignments under the condition {@code where}. */
-  Statement classify(Optional<String> table, Tokens where) {
+  Statement classify(Optional<String> table, Tokens where, Merging merging) {
     List<Assignment> selfReferring = all.stream().filter(this::refersToItself).toList();
     if (understood && selfReferring.isEmpty()) {
       return Statement.repeats(table);
@@ -60,9 +60,12 @@ final class Assignments {
         || !all.stream().map(Assignment::value).allMatch(Tokens::isExpression)) {
       return Statement.undecided(table);
     }
+    boolean repeats = true;
     for (Assignment assignment : selfReferring) {
       Optional<String> operator = change(assignment.value(), assignment.target());
-      if (operator.isPresent()) {
+      Merging.Outcome outcome = combination(assignment, table.orElse(""), merging);
+      repeats &= outcome == Merging.Outcome.SAME || onlyChooses(assignment);
+      if (operator.isPresent() && outcome == Merging.Outcome.ACCUMULATES) {
         String column = assignment.target().name();
         List<Token> assigned = all.stream().map(Assignment::target).toList();
         return Statement.adds(
@@ -71,9 +74,27 @@ final class Assignments {
             new UpdateCondition(assignment.target(), assigned, owners).guard(where));
       }
     }
-    return selfReferring.stream().allMatch(this::onlyChooses)
-        ? Statement.repeats(table)
-        : Statement.undecided(table);
+    return repeats ? Statement.repeats(table) : Statement.undecided(table);
+  }
+
+  /** Judges an assignment of the old value and further terms. Any other form merges nothing. */
+  private Merging.Outcome combination(Assignment assignment, String table, Merging merging) {
+    Tokens value = assignment.value();
+    Token target = assignment.target();
+    List<Tokens> terms = value.splitAt(operators(value, ARITHMETIC.get(0)));
+    List<Tokens> others = terms.stream().filter(term -> !isOldValue(term, target)).toList();
+    return others.isEmpty()
+            || others.size() != terms.size() - 1
+            || others.stream().anyMatch(term -> refersToItself(new Assignment(target, term)))
+        ? Merging.Outcome.ACCUMULATES
+        : merging.of(table, target.name(), value, others);
+  }
+
+  private static int[] operators(Tokens value, Set<String> symbols) {
+    return value
+        .outermost(
+            index -> symbols.contains(value.get(index).text()) && value.endsOperand(index - 1))
+        .toArray();
   }
 
   /**
@@ -128,12 +149,7 @@ final class Assignments {
   /** Returns the operator that the old value of {@code target} goes through. */
   private Optional<String> change(Tokens value, Token target) {
     for (Set<String> symbols : ARITHMETIC) {
-      int[] operators =
-          value
-              .outermost(
-                  index ->
-                      symbols.contains(value.get(index).text()) && value.endsOperand(index - 1))
-              .toArray();
+      int[] operators = operators(value, symbols);
       List<Tokens> terms = value.splitAt(operators);
       if (terms.size() > 1) {
         return IntStream.range(0, terms.size())

@@ -19,12 +19,14 @@ final class InsertStatement {
   private static final List<String> AFTER_CONFLICT = List.of("WHERE", "RETURNING");
 
   private final Tokens tokens;
+  private final Merging merging;
   private final Optional<String> table;
   private final Set<String> owners = new LinkedHashSet<>();
   private final List<String> columns = new ArrayList<>();
   private int rest;
 
-  private InsertStatement(Tokens tokens, int into) {
+  private InsertStatement(Tokens tokens, int into, Merging merging) {
+    this.merging = merging;
     this.tokens = tokens;
     this.table = tokens.at(into).filter(Token::isWord).map(Token::name);
     this.rest = into + 1;
@@ -43,7 +45,7 @@ final class InsertStatement {
     }
   }
 
-  static Statement classify(Tokens tokens) {
+  static Statement classify(Tokens tokens, Merging merging) {
     OptionalInt into = tokens.find("INTO", 1);
     int target = into.isPresent() ? into.getAsInt() + 1 : 1;
     boolean provides =
@@ -52,7 +54,7 @@ final class InsertStatement {
             || tokens.contains("IF", "NOT", "EXISTS")
             || tokens.contains("NOT", "EXISTS")
             || tokens.contains("NOT", "IN");
-    InsertStatement insert = new InsertStatement(tokens, target);
+    InsertStatement insert = new InsertStatement(tokens, target, merging);
     Statement statement = provides ? Statement.repeats(insert.table) : insert.withoutKeyword();
     return statement.withRow(insert.values());
   }
@@ -85,7 +87,7 @@ final class InsertStatement {
     int end = tokens.findAny(AFTER_CONFLICT, start);
 
     return new Assignments(tokens.between(start, end), owners)
-        .classify(table, tokens.condition(end));
+        .classify(table, tokens.condition(end), merging);
   }
 
   private InsertedRow values() {

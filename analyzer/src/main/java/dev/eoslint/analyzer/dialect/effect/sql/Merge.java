@@ -13,7 +13,7 @@ final class Merge {
 
   private Merge() {}
 
-  static Statement classify(Tokens tokens) {
+  static Statement classify(Tokens tokens, Merging merging) {
     Optional<String> table =
         tokens.isWord(1, "INTO")
             ? tokens.at(2).filter(Token::isWord).map(Token::name)
@@ -35,7 +35,8 @@ final class Merge {
                 : branch.between(
                     branch.findAny(List.of("AND"), 0) + 1, branch.findAny(List.of("THEN"), 0));
         updates.add(
-            new Assignments(branch.between(set + 1, end), owners).classify(table, condition));
+            new Assignments(branch.between(set + 1, end), owners)
+                .classify(table, condition, merging));
       }
     }
     return Statement.together(updates, table);

@@ -31,6 +31,7 @@ public final class Schema {
   private final Set<String> dropped = new HashSet<>();
 
   private final Map<String, List<Key>> keys = new HashMap<>();
+  private final ColumnTypes types = new ColumnTypes();
 
   private record Key(String name, boolean primary, List<String> columns) {
     /** MySQL names a key after its first column. */
@@ -63,7 +64,7 @@ public final class Schema {
   private void apply(String script) {
     String plain =
         CHANGE_SET.matcher(SCHEMA_PLACEHOLDER.matcher(script).replaceAll("")).replaceAll(";--");
-    for (Tokens written : Tokens.of(Tokenizer.tokens(plain)).split(";")) {
+    for (Tokens written : Tokens.of(Tokenizer.tokens(JsonLiterals.asCalls(plain))).split(";")) {
       // A definition may stand under a condition.
       Tokens statement =
           written.from(written.findAny(List.of("CREATE", "ALTER", "DROP", "RENAME"), 0));
@@ -95,6 +96,10 @@ public final class Schema {
         .filter(covered -> covered || created.contains(name));
   }
 
+  public ColumnTypes types() {
+    return types;
+  }
+
   /** Returns whether the table has any unique key. */
   public boolean hasKey(String table) {
     return !keys.getOrDefault(plain(table), List.of()).isEmpty();
@@ -123,6 +128,11 @@ public final class Schema {
     }
     Tokens body = creates ? statement.inside(name + 1) : statement.from(name + 1);
     for (Tokens part : body.split(",")) {
+      if (creates || part.isWord(0, "ADD")) {
+        types.define(table, creates ? part : part.from(nameIndex(part, 0)));
+      } else {
+        types.forget(table, wordAt(part, nameIndex(part, 0)));
+      }
       int keyword = part.findAny(List.of("PRIMARY", "UNIQUE"), 0);
       if (part.isWord(0, "RENAME") && part.isWord(1, "TO")) {
         rename(table, wordAt(part, 2));

@@ -28,19 +28,24 @@ public final class SqlClassifier {
    * @param text the text; {@link #HOLE} stands for parts that are not known
    */
   public static Statement classify(String text) {
+    return classify(text, Merging.byText());
+  }
+
+  /** As above, with what the schema and the parameters say of the columns that it adds to. */
+  public static Statement classify(String text, Merging merging) {
     List<Tokens> statements =
-        Tokens.of(Tokenizer.tokens(text)).split(";").stream()
+        Tokens.of(Tokenizer.tokens(JsonLiterals.asCalls(text))).split(";").stream()
             .filter(each -> !each.isEmpty())
             .toList();
     return statements.size() == 1
             || (!statements.isEmpty() && statements.stream().allMatch(SqlClassifier::isKnownWrite))
-        ? together(statements)
+        ? together(statements, merging)
         : Statement.undecided(Optional.empty());
   }
 
-  private static Statement together(List<Tokens> statements) {
+  private static Statement together(List<Tokens> statements, Merging merging) {
     return Statement.together(
-        statements.stream().map(SqlClassifier::classify).toList(), Optional.empty());
+        statements.stream().map(each -> classify(each, merging)).toList(), Optional.empty());
   }
 
   /** Returns whether the text is a write that is known from its first to its last word. */
@@ -56,13 +61,13 @@ public final class SqlClassifier {
         : Statement.common(alternatives.stream().map(SqlClassifier::classify).toList());
   }
 
-  private static Statement classify(Tokens tokens) {
+  private static Statement classify(Tokens tokens, Merging merging) {
     return switch (tokens.get(0).text().toUpperCase(Locale.ROOT)) {
       case "SELECT", "FROM", "VALUES", "SHOW", "EXPLAIN", "DESCRIBE" -> Query.classify(tokens);
-      case "WITH" -> withCommonTables(tokens);
-      case "UPDATE" -> Update.classify(tokens);
-      case "INSERT" -> InsertStatement.classify(tokens);
-      case "MERGE" -> Merge.classify(tokens);
+      case "WITH" -> withCommonTables(tokens, merging);
+      case "UPDATE" -> Update.classify(tokens, merging);
+      case "INSERT" -> InsertStatement.classify(tokens, merging);
+      case "MERGE" -> Merge.classify(tokens, merging);
       case "REPLACE", "UPSERT" -> Statement.repeats(tokens.nameAfter("INTO", 1));
       case "DELETE" -> Statement.repeats(tokens.nameAfter("FROM", 1));
       case "TRUNCATE" -> Statement.repeats(Optional.empty());
@@ -74,7 +79,7 @@ public final class SqlClassifier {
    * Classifies {@code WITH name AS (...), ...} and the statement after it. A common table may
    * write.
    */
-  private static Statement withCommonTables(Tokens tokens) {
+  private static Statement withCommonTables(Tokens tokens, Merging merging) {
     int main =
         tokens.findAny(Stream.concat(Stream.of("SELECT"), WRITING_VERBS.stream()).toList(), 1);
     List<Tokens> parts = new ArrayList<>();
@@ -88,6 +93,6 @@ public final class SqlClassifier {
             && parts.stream().allMatch(part -> isKnownWrite(part) || part.isWord(0, "SELECT"));
     parts.removeIf(part -> part.isWord(0, "SELECT"));
     parts.add(tokens.from(main));
-    return known ? together(parts) : Statement.undecided(Optional.empty());
+    return known ? together(parts, merging) : Statement.undecided(Optional.empty());
   }
 }

@@ -9,7 +9,8 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
- * The tokens of a statement or of a part of it, with their depth in parentheses and {@code CASE}.
+ * The tokens of a statement or of a part of it, with their depth in parentheses, braces and {@code
+ * CASE}.
  */
 final class Tokens {
 
@@ -26,10 +27,10 @@ final class Tokens {
     int cases = 0;
     for (int index = 0; index < tokens.size(); index++) {
       Token token = tokens.get(index);
-      parentheses -= token.isSymbol(")") ? 1 : 0;
+      parentheses -= token.isSymbol(")") || token.isSymbol("}") ? 1 : 0;
       cases -= token.is("END") && cases > 0 ? 1 : 0;
       depths[index] = parentheses + cases;
-      parentheses += token.isSymbol("(") ? 1 : 0;
+      parentheses += token.isSymbol("(") || token.isSymbol("{") ? 1 : 0;
       cases += token.is("CASE") ? 1 : 0;
     }
   }
@@ -186,7 +187,9 @@ final class Tokens {
   /** Returns whether an operator after {@code index} has a left operand. */
   boolean endsOperand(int index) {
     return at(index)
-        .filter(token -> token.kind() != Token.Kind.SYMBOL || token.isSymbol(")"))
+        .filter(
+            token ->
+                token.kind() != Token.Kind.SYMBOL || token.isSymbol(")") || token.isSymbol("}"))
         .isPresent();
   }
 

@@ -16,7 +16,7 @@ final class Update {
 
   private Update() {}
 
-  static Statement classify(Tokens tokens) {
+  static Statement classify(Tokens tokens, Merging merging) {
     OptionalInt set = tokens.find("SET", 1);
     if (set.isEmpty()) {
       return Statement.undecided(Optional.empty());
@@ -28,7 +28,7 @@ final class Update {
     Set<String> owners = new LinkedHashSet<>();
     firstNames(target).forEach(owners::add);
     return new Assignments(tokens.between(set.getAsInt() + 1, end), owners)
-        .classify(table, tokens.condition(end));
+        .classify(table, tokens.condition(end), merging);
   }
 
   private static Stream<String> firstNames(Tokens target) {

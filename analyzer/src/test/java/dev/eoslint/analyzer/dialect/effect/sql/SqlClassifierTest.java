@@ -60,6 +60,27 @@ class SqlClassifierTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '~',
+      textBlock =
+          """
+          tags + {'a', 'b'}                                        ~ SET
+          tags + {'a': ?}                                          ~ SET
+          tags + {now()}                                           ~ ADD
+          tags || jsonb_build_object('amount', ?)                  ~ SET
+          COALESCE(tags, '{}'::jsonb) || '{"a": 1}'::jsonb         ~ SET
+          COALESCE(tags, '[]') || jsonb_build_object('amount', ?)  ~ ADD
+          tags || jsonb_build_array(?)                             ~ ADD
+          tags || jsonb_build_object('n', (tags ->> 'n')::int + 1) ~ ADD
+          tags || jsonb_build_object(now(), ?)                     ~ UNKNOWN
+          tags || ?::jsonb                                         ~ UNKNOWN
+          """)
+  void operandShowsWhetherItMergesByKey(String value, WriteOperation operation) {
+    assertThat(SqlClassifier.classify("UPDATE a SET tags = " + value + " WHERE id = ?").operation())
+        .isEqualTo(operation);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '~',
       value = {
         "UPDATE account SET balance = balance + ? WHERE id = ? ~ adds to 'balance' again",
         "UPDATE stock SET pieces = pieces - :n WHERE sku = :sku ~ subtracts from 'pieces' again",
