@@ -22,6 +22,7 @@ public enum StoreClient {
   HIBERNATE,
   DATA_JDBC,
   MONGODB,
+  CASSANDRA,
   OTHER;
 
   private static final String DUPLICATE = "DuplicateKeyException";
@@ -31,6 +32,24 @@ public enum StoreClient {
   /** Returns the client of a call to a store without SQL. */
   public static StoreClient ofDocuments(Invocation call) {
     return call.typeName().contains(".mongodb.") ? MONGODB : OTHER;
+  }
+
+  /** Returns the client that a type of Spring Data belongs to, by its qualified name. */
+  public static StoreClient ofSpringData(String type) {
+    String prefix = "org.springframework.data.";
+    return type.startsWith(prefix)
+        ? ofSpringDataModule(type.substring(prefix.length()).split("\\.", -1)[0])
+        : OTHER;
+  }
+
+  /** Returns the client of a module of Spring Data, such as {@code jdbc}. */
+  static StoreClient ofSpringDataModule(String module) {
+    return switch (module) {
+      case "mongodb" -> MONGODB;
+      case "cassandra" -> CASSANDRA;
+      case "jdbc", "r2dbc", "relational" -> DATA_JDBC;
+      default -> OTHER;
+    };
   }
 
   public static StoreClient ofStatement(Invocation call) {
@@ -57,7 +76,7 @@ public enum StoreClient {
           !write.typeName().startsWith("com.mongodb.")
               ? Set.of("MongoWriteException")
               : isTranslated(write) ? Set.of() : Set.of(DUPLICATE, INTEGRITY);
-      case OTHER -> Set.of();
+      case CASSANDRA, OTHER -> Set.of();
     };
   }
 
@@ -89,7 +108,7 @@ public enum StoreClient {
                   && !write.typeName().startsWith("com.mongodb.")
               ? Aftermath.ROLLBACK_ONLY
               : Aftermath.NONE;
-      case OTHER -> Aftermath.NONE;
+      case CASSANDRA, OTHER -> Aftermath.NONE;
     };
   }
 

@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.source.Deferred;
 import dev.eoslint.analyzer.source.FileKind;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -76,6 +77,37 @@ public final class StoreSetup implements CallObserver {
     return sets(LibraryName.SCHEMA_GENERATION_SETTING)
         || hasUnseenSettings()
         || !sets(LibraryName.JDBC_URL);
+  }
+
+  /** Returns whether Spring Data REST lets clients create rows. */
+  public boolean exportsRepositories() {
+    return dataModules().anyMatch("rest"::equals);
+  }
+
+  /**
+   * Returns the client behind a repository that names no store. Spring Data implements such a one
+   * only if the build has a single module for a store.
+   */
+  public StoreClient clientOfPlainRepositories() {
+    List<StoreClient> clients =
+        dataModules()
+            .filter(name -> !name.equals("commons") && !name.equals("rest"))
+            .map(StoreClient::ofSpringDataModule)
+            .distinct()
+            .toList();
+    return clients.size() == 1 ? clients.get(0) : StoreClient.OTHER;
+  }
+
+  /** Returns the modules of Spring Data in the build, such as {@code jdbc}. */
+  private Stream<String> dataModules() {
+    return Stream.of(
+            "org.springframework.boot:spring-boot-starter-data-",
+            "org.springframework.data:spring-data-")
+        .flatMap(
+            prefix ->
+                module.dependencies().artifacts().stream()
+                    .filter(artifact -> artifact.startsWith(prefix))
+                    .map(artifact -> artifact.substring(prefix.length()).split("-", -1)[0]));
   }
 
   private boolean hasUnseenSettings() {

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.effect.persistence;
 
 import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
+import dev.eoslint.analyzer.dialect.effect.call.StoreClient;
 import dev.eoslint.analyzer.dialect.effect.guard.Check;
 import dev.eoslint.analyzer.dialect.effect.guard.Checks;
 import dev.eoslint.analyzer.dialect.effect.guard.Store;
@@ -88,7 +89,8 @@ final class CascadedChildren {
   private void added(TypeSymbol parent, Invocation add) {
     AbstractValue child =
         EntityWrites.entityIn(add.lastArgument().orElseGet(AbstractValue::opaque), add);
-    WrittenEntity written = new WrittenEntity(child, Optional.empty(), false, mappings, add);
+    WrittenEntity written =
+        new WrittenEntity(child, Optional.empty(), StoreClient.OTHER, false, mappings, add);
     WriteDescription write = written.describe();
     Store store = tableOf(written.type());
     if (WriteJudge.judge(write).repetition() != Effect.Repetition.ADDS_ANOTHER_EFFECT

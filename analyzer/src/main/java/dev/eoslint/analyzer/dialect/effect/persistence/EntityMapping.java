@@ -9,18 +9,18 @@ import java.util.Optional;
  * How an entity class is mapped, as far as retries are concerned.
  *
  * @param identifier where its identifier comes from
- * @param identifierField the field that holds it
+ * @param identifierFields the fields that hold it; several for the parts of a key
  * @param uniqueKeys the fields of each unique constraint other than the primary key
  * @param hasNoOtherKey whether the schema shows that there are no further constraints
  * @param schemaLacksKeys whether the schema has its table with only a primary key
- * @param client the library that its annotations belong to
+ * @param client the library that stores it
  * @param persistable whether it tells Spring Data itself that it is new
  * @param version the field that makes Spring Data insert it while that is not set
  * @param prePersist the callbacks that run before an insert
  */
 record EntityMapping(
     Identifier identifier,
-    Optional<String> identifierField,
+    List<String> identifierFields,
     List<List<String>> uniqueKeys,
     boolean hasNoOtherKey,
     boolean schemaLacksKeys,
@@ -41,10 +41,15 @@ record EntityMapping(
     UNKNOWN
   }
 
+  /** Returns the field that holds the identifier, unless that has several parts. */
+  Optional<String> identifierField() {
+    return identifierFields.stream().findFirst().filter(any -> identifierFields.size() == 1);
+  }
+
   static EntityMapping unknown() {
     return new EntityMapping(
         Identifier.UNKNOWN,
-        Optional.empty(),
+        List.of(),
         List.of(),
         false,
         false,

@@ -13,10 +13,13 @@ import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Reads the mapping annotations of entity classes and their superclasses. */
@@ -27,6 +30,8 @@ public final class EntityMappings {
   private final Catalogue catalogue;
   private final TableKeys tables;
   private final Map<TypeSymbol, EntityMapping> known = new HashMap<>();
+  private final Map<StoreClient, Map<TypeSymbol, EntityMapping>> unannotated =
+      new EnumMap<>(StoreClient.class);
 
   public EntityMappings(Catalogue catalogue, TableKeys tables) {
     this.tables = tables;
@@ -39,14 +44,28 @@ public final class EntityMappings {
         type ->
             read(
                 type,
+                clientOf(type),
                 Stream.of("Document", "TableName", "Container", "RedisHash")
                     .anyMatch(name -> type.declaration().annotation(name).isPresent())));
+  }
+
+  /**
+   * Returns the mapping of an entity that {@code client} saves. Spring Data needs no annotation on
+   * the class, so the repository or template may be all that tells the store.
+   */
+  EntityMapping of(TypeSymbol entity, StoreClient client) {
+    EntityMapping annotated = of(entity);
+    return client == StoreClient.OTHER || annotated.client() != StoreClient.OTHER
+        ? annotated
+        : unannotated
+            .computeIfAbsent(client, first -> new HashMap<>())
+            .computeIfAbsent(entity, type -> read(type, client, client == StoreClient.MONGODB));
   }
 
   /** MyBatis-Plus takes a field called {@code id} for the key of a class without annotations. */
   void keyByName(TypeSymbol entity) {
     if (!isEntity(entity)) {
-      known.put(entity, read(entity, true));
+      known.put(entity, read(entity, clientOf(entity), true));
     }
   }
 
@@ -72,7 +91,7 @@ public final class EntityMappings {
     return new Store(domain, List.copyOf(names));
   }
 
-  private EntityMapping read(TypeSymbol entity, boolean keyedByName) {
+  private EntityMapping read(TypeSymbol entity, StoreClient client, boolean keyedByName) {
     boolean inherited =
         entity.superTypeNames().stream()
                 .anyMatch(name -> catalogue.isMarked("generated-by-super-class", name))
@@ -83,7 +102,7 @@ public final class EntityMappings {
       identifier = Identifier.GIVEN_IF_MISSING;
       field = Optional.of("id");
     }
-    StoreClient client = clientOf(entity);
+    Set<String> parts = new LinkedHashSet<>();
     Optional<String> version = Optional.empty();
     List<MethodSymbol> prePersist = new ArrayList<>();
     for (TypeSymbol owner : entity.lineage()) {
@@ -94,10 +113,11 @@ public final class EntityMappings {
         if (isMarked("identifier", variable.annotations(), owner)) {
           // A document store ignores JPA's annotation, and makes an id for an object that has none.
           identifier =
-              isDocument(entity)
+              isDocument(entity) || client == StoreClient.MONGODB
                   ? Identifier.GIVEN_IF_MISSING
                   : kind(variable.annotations(), owner);
           field = Optional.of(variable.name());
+          parts.add(variable.name());
         }
       }
       for (Method method : owner.declaration().methods()) {
@@ -109,10 +129,11 @@ public final class EntityMappings {
       }
     }
     List<List<String>> keys = new ArrayList<>(UniqueConstraints.of(entity, field));
-    boolean complete = identifier != Identifier.UNKNOWN && addKeysOfTable(entity, field, keys);
+    boolean complete =
+        identifier != Identifier.UNKNOWN && addKeysOfTable(entity, client, field, keys);
     return new EntityMapping(
         identifier,
-        field,
+        identifier == Identifier.ASSIGNED ? List.copyOf(parts) : field.stream().toList(),
         keys,
         complete,
         complete
@@ -132,6 +153,8 @@ public final class EntityMappings {
       return StoreClient.HIBERNATE;
     } else if (names.contains("org.springframework.data.mongodb.core.mapping.Document")) {
       return StoreClient.MONGODB;
+    } else if (names.contains("org.springframework.data.cassandra.core.mapping.Table")) {
+      return StoreClient.CASSANDRA;
     }
     return names.contains("org.springframework.data.relational.core.mapping.Table")
         ? StoreClient.DATA_JDBC
@@ -145,9 +168,10 @@ public final class EntityMappings {
 
   /** Adds the keys that the schema declares, and returns whether all keys are then known. */
   private boolean addKeysOfTable(
-      TypeSymbol entity, Optional<String> identifier, List<List<String>> keys) {
-    if (Stream.of("Entity", "Table", "TableName")
-        .allMatch(name -> entity.declaration().annotation(name).isEmpty())) {
+      TypeSymbol entity, StoreClient client, Optional<String> identifier, List<List<String>> keys) {
+    if (client != StoreClient.DATA_JDBC
+        && Stream.of("Entity", "Table", "TableName")
+            .allMatch(name -> entity.declaration().annotation(name).isEmpty())) {
       return false;
     }
     Optional<List<List<String>>> declared =
@@ -170,6 +194,7 @@ public final class EntityMappings {
     return field.hasAnnotation("Version")
         && (client == StoreClient.MONGODB
             || client == StoreClient.DATA_JDBC
+            || client == StoreClient.CASSANDRA
             || Character.isUpperCase(field.type().simpleName().charAt(0)));
   }
 

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.dialect.effect.persistence;
 import dev.eoslint.analyzer.dialect.effect.call.CallObjects;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
 import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
+import dev.eoslint.analyzer.dialect.effect.call.StoreClient;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
 import dev.eoslint.analyzer.dialect.effect.guard.Check;
 import dev.eoslint.analyzer.dialect.effect.guard.Checks;
@@ -94,9 +95,9 @@ public final class EntityWrites implements ThirdPartySemantics {
     } else if (invocation.receiver().isEmpty()) {
       return Optional.empty();
     } else if (catalogue.isMarked("entities", type.get().name())) {
-      return onManager(new Target(EffectKind.ENTITY, waits(type.get().name())), invocation);
+      return onManager(targetOf(EffectKind.ENTITY, type.get()), invocation);
     } else if (catalogue.isMarked("documents", type.get().name())) {
-      return onManager(new Target(EffectKind.DOCUMENT, waits(type.get().name())), invocation);
+      return onManager(targetOf(EffectKind.DOCUMENT, type.get()), invocation);
     }
     Optional<TypeSymbol> port = type.get().symbol();
     return RepositoryType.of(type.get(), catalogue)
@@ -128,16 +129,22 @@ public final class EntityWrites implements ThirdPartySemantics {
    *
    * @param kind the kind of its effects
    * @param waits the library type whose calls happen when somebody asks for the result, if they do
+   * @param client the client that the repository or template belongs to
    */
-  private record Target(EffectKind kind, Optional<String> waits) {
+  private record Target(EffectKind kind, Optional<String> waits, StoreClient client) {
 
     Store storeOf(Optional<JavaType> entity) {
       return EntityMappings.storeOf(entity, Optional.of(kind.domain()));
     }
 
+    Target through(StoreClient other) {
+      return new Target(kind, waits, other);
+    }
+
     /** A read-modify-write corrupts data just as the equivalent statement does. */
     Target asUpdate() {
-      return new Target(kind == EffectKind.DOCUMENT ? EffectKind.NOSQL : EffectKind.SQL, waits);
+      return new Target(
+          kind == EffectKind.DOCUMENT ? EffectKind.NOSQL : EffectKind.SQL, waits, client);
     }
   }
 
@@ -159,7 +166,8 @@ public final class EntityWrites implements ThirdPartySemantics {
             catalogue.isMarked("nosql-entity", superClass)
                 ? EffectKind.DOCUMENT
                 : EffectKind.ENTITY,
-            waits(superClass));
+            waits(superClass),
+            StoreClient.OTHER);
     Optional<AbstractValue> entity =
         invocation.argument(0).map(saved -> entityIn(saved, invocation)).or(invocation::receiver);
     return switch (invocation.method()) {
@@ -217,9 +225,17 @@ public final class EntityWrites implements ThirdPartySemantics {
     boolean tracked = loaded.isTracked(entity, invocation.state());
     boolean persists =
         !tracked && startsWith(operation, "persist", "insert") && !operation.contains("OrUpdate");
-    WrittenEntity written = new WrittenEntity(entity, declared, persists, mappings, invocation);
+    WrittenEntity written =
+        new WrittenEntity(entity, declared, target.client(), persists, mappings, invocation);
     Store store = target.storeOf(declared.or(written::type));
-    Optional<WriteDescription> modified = loaded.saved(entity, store, invocation);
+    Optional<WriteDescription> modified =
+        loaded
+            .saved(entity, store, invocation)
+            .filter(
+                change ->
+                    change.operation() == WriteOperation.ADD
+                        || change.rewritten().isPresent()
+                        || !written.losesIdentifier());
     loaded.detached().saved(written.type().flatMap(JavaType::symbol), invocation.state());
     callbacks.attach(written.type(), EntityCallbacks.Change.SAVE, invocation);
     boolean updates = operation.startsWith("update");
@@ -258,7 +274,12 @@ public final class EntityWrites implements ThirdPartySemantics {
           .map(how -> target.waits().isPresent() ? Rejection.PLAIN : how)
           .ifPresent(how -> UncheckedInserts.note(how, store, written.keyFields(), invocation));
       Write.Kind kind = judged.rejection().isPresent() ? Write.Kind.UNIQUE_ROW : Write.Kind.ROW;
-      reporter.writes(Write.of(store, kind), EffectReporter.callOf(invocation), invocation);
+      // As with an update of the id alone, no row appears where the lookups have searched.
+      Set<String> assigned = written.escapesLookups() ? Set.of("id") : Set.of();
+      reporter.writes(
+          new Write(store, kind, Optional.empty(), Optional.empty(), assigned),
+          EffectReporter.callOf(invocation),
+          invocation);
       if (modified.isEmpty()
           && judged.repetition() == Effect.Repetition.ADDS_ANOTHER_EFFECT
           && written.otherKey() == SecondRun.OtherKey.UNSEEN) {
@@ -426,7 +447,7 @@ public final class EntityWrites implements ThirdPartySemantics {
     }
     AbstractValue saved = invocation.arguments().get(0);
     return save(
-        targetOf(repository),
+        targetOf(repository).through(repository.client(invocation)),
         operation,
         entityIn(saved, invocation),
         repository.entity(),
@@ -444,8 +465,12 @@ public final class EntityWrites implements ThirdPartySemantics {
     return several ? Sequences.element(saved, invocation.state()) : saved;
   }
 
+  private Target targetOf(EffectKind kind, JavaType template) {
+    return new Target(kind, waits(template.name()), StoreClient.ofSpringData(template.name()));
+  }
+
   private Target targetOf(RepositoryType repository) {
-    return new Target(repository.kind(), waits(repository.base().name()));
+    return new Target(repository.kind(), waits(repository.base().name()), StoreClient.OTHER);
   }
 
   private AbstractValue happens(

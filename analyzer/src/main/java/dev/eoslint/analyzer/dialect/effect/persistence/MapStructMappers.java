@@ -192,6 +192,7 @@ public record MapStructMappers(EntityMappings mappings) implements ThirdPartySem
       String name = field.declaration().name();
       boolean key =
           mapping.identifierField().orElse("id").equals(name)
+              || mapping.identifierFields().contains(name)
               || mapping.uniqueKeys().stream().anyMatch(columns -> columns.contains(name))
               || RequestKeys.isField(name, values.call());
       if (values.sets(name)) {

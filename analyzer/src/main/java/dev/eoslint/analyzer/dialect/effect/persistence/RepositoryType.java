@@ -1,5 +1,7 @@
 package dev.eoslint.analyzer.dialect.effect.persistence;
 
+import dev.eoslint.analyzer.dialect.effect.call.StoreClient;
+import dev.eoslint.analyzer.dialect.effect.call.StoreSetup;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
@@ -61,6 +63,23 @@ record RepositoryType(
   Optional<MethodSymbol> declared(Invocation call) {
     return symbol.flatMap(
         type -> type.methods(call.method(), call.arguments().size()).stream().findFirst());
+  }
+
+  /** Returns the client that its type shows, or the build where neither it nor its entity does. */
+  StoreClient client(Invocation call) {
+    boolean plain =
+        store.isEmpty()
+            && base.name().startsWith(COMMON)
+            && entity
+                .flatMap(JavaType::symbol)
+                .filter(type -> type.declaration().annotation("RedisHash").isEmpty())
+                .isPresent();
+    return plain
+        ? call.engine().semantics(StoreSetup.class).stream()
+            .map(StoreSetup::clientOfPlainRepositories)
+            .findFirst()
+            .orElse(StoreClient.OTHER)
+        : StoreClient.ofSpringData(base.name());
   }
 
   boolean isOfMyBatis() {

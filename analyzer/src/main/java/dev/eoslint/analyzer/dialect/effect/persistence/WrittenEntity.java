@@ -52,11 +52,13 @@ final class WrittenEntity {
    * Inspects {@code entity} as it is at the call.
    *
    * @param declared the entity type of the repository, if one saves it
+   * @param client the client that the repository or template belongs to
    * @param persists whether the call inserts it even if its row exists
    */
   WrittenEntity(
       AbstractValue entity,
       Optional<JavaType> declared,
+      StoreClient client,
       boolean persists,
       EntityMappings mappings,
       Invocation invocation) {
@@ -66,7 +68,7 @@ final class WrittenEntity {
     this.invocation = invocation;
     this.type =
         invocation.state().projectTypeOf(entity).or(() -> declared.flatMap(JavaType::symbol));
-    this.mapping = type.map(mappings::of).orElseGet(EntityMapping::unknown);
+    this.mapping = type.map(own -> mappings.of(own, client)).orElseGet(EntityMapping::unknown);
     this.instances = afterCallbacks().objects(entity, Instance.class);
   }
 
@@ -166,7 +168,8 @@ final class WrittenEntity {
 
   List<String> keyFields() {
     return Stream.concat(
-            mapping.identifierField().stream(), mapping.uniqueKeys().stream().flatMap(List::stream))
+            mapping.identifierFields().stream(),
+            mapping.uniqueKeys().stream().flatMap(List::stream))
         .toList();
   }
 
@@ -287,7 +290,7 @@ final class WrittenEntity {
   boolean hasUntracedKey() {
     List<List<String>> keys = new ArrayList<>(mapping.uniqueKeys());
     if (mapping.identifier() != EntityMapping.Identifier.GENERATED && !isNew()) {
-      mapping.identifierField().ifPresent(id -> keys.add(List.of(id)));
+      Optional.of(mapping.identifierFields()).filter(id -> !id.isEmpty()).ifPresent(keys::add);
     }
     keys.removeIf(this::changes);
     return !keys.isEmpty()
@@ -326,12 +329,64 @@ final class WrittenEntity {
     if (persists || isNew() || identifier().changesOnRetry()) {
       return adds("inserts a second row because '%s' has a generated id".formatted(name()));
     }
+    if (losesIdentifier()) {
+      return adds(
+          "inserts a second row because '%s' gets a generated id, not the given one (Hibernate 6.6 throws instead)"
+              .formatted(name()));
+    }
     return isFoundOrCreated() && hasStableUniqueKey()
         ? WriteDescription.set()
         : WriteDescription.unknown(
             isLoaded() || hasStableUniqueKey()
                 ? Basis.CODE
                 : isCreatedHere() ? Basis.SEEMS_REPEATABLE : Basis.UNKNOWN_ID);
+  }
+
+  /**
+   * Returns whether the entity is certain to have an id that no row has, so that Hibernate makes
+   * another. Under the id of an existing row, the same call is an update.
+   */
+  boolean losesIdentifier() {
+    if (!hasStandardGenerator() || isSavedBefore()) {
+      return false;
+    }
+    IdLookups lookups = lookups();
+    if (!isCreatedHere()) {
+      return instances.isEmpty()
+          ? lookups.haveMissed()
+              && ValueOrigins.of(entity, invocation.state()).isOfRecord()
+              && Checks.among(entity.sources(), invocation.state()).isEmpty()
+          : instances.stream().allMatch(Instance::isCreated) && lookups.haveFound(entity);
+    }
+    ValueOrigins id = identifier();
+    return !id.parts().contains(Origin.STORED)
+        && (lookups.haveMissed()
+            || (id.isOfRecord()
+                && !isLoaded()
+                && type.filter(own -> new RowMakers(own, table(), invocation).isOnlyOne())
+                    .isPresent()));
+  }
+
+  /**
+   * Returns whether the new row gets an id from its store, while only lookups by id have asked for
+   * it. None of them finds it in a retry.
+   */
+  boolean escapesLookups() {
+    boolean leftToStore =
+        isCreatedHere()
+            && isNew()
+            && (hasStandardGenerator() || mapping.client() == StoreClient.MONGODB);
+    return lookups().areAllThatMayFind(this::isGivenAgain) && (leftToStore || losesIdentifier());
+  }
+
+  private boolean hasStandardGenerator() {
+    return mapping.identifier() == EntityMapping.Identifier.GENERATED
+        && mapping.client() == StoreClient.HIBERNATE
+        && type.filter(IdGenerators::mayKeepAssignedId).isEmpty();
+  }
+
+  private IdLookups lookups() {
+    return new IdLookups(table(), mapping.identifierField().orElse("id"), invocation);
   }
 
   /** A lookup by status may miss the row in a retry, and a key that is left null stops nothing. */
@@ -361,6 +416,9 @@ final class WrittenEntity {
                             IdempotencyEvidence.Kind.MISSING_ROW)));
       }
     }
+    if (dependsOnStoredRow() && !identifier().changesOnRetry()) {
+      return WriteDescription.unknown(Basis.CODE);
+    }
     WriteDescription write =
         WriteDescription.of(alwaysInserts() ? WriteOperation.INSERT : WriteOperation.UPSERT)
             .under(
@@ -373,6 +431,24 @@ final class WrittenEntity {
     return identifier().changesOnRetry() ? withOtherKeys(write) : write;
   }
 
+  /**
+   * Returns whether a save in MongoDB or Cassandra has a condition that a retry may fail: a version
+   * that the code has made up, or options whose outcome the code asks for.
+   */
+  private boolean dependsOnStoredRow() {
+    boolean cassandra = mapping.client() == StoreClient.CASSANDRA;
+    boolean versioned =
+        (cassandra || mapping.client() == StoreClient.MONGODB)
+            && isCreatedHere()
+            && !alwaysInserts()
+            && mapping.version().isPresent()
+            && !isLoaded();
+    return versioned
+        || (cassandra
+            && invocation.arguments().size() > 1
+            && invocation.frame().type().project().mentions("wasApplied"));
+  }
+
   /** Spring Data JDBC merges nothing. It takes an object with an id for a row that exists. */
   private boolean needsRow() {
     return mapping.client() == StoreClient.DATA_JDBC
@@ -382,23 +458,48 @@ final class WrittenEntity {
   }
 
   /**
-   * Spring Data inserts an entity without a version, and so fails on the row of the first attempt.
+   * Returns whether the call inserts a new object, and so fails on the row of the first attempt.
+   * Spring Data does so for an entity without a version. In Cassandra, an insert overwrites unless
+   * the entity has a field for a version.
    */
   private boolean alwaysInserts() {
     return isCreatedHere()
+        && (mapping.client() != StoreClient.CASSANDRA || mapping.version().isPresent())
         && (persists
             || mapping.persistable()
-            || mapping
-                .version()
-                .filter(field -> valuesOf(field).allMatch(WrittenEntity::isUnset))
-                .isPresent());
+            || mapping.version().filter(this::showsNew).isPresent());
+  }
+
+  /** Returns whether a version is {@code null}, or zero in a field that cannot be null. */
+  private boolean showsNew(String version) {
+    boolean primitive =
+        type.flatMap(own -> own.field(version))
+            .filter(field -> Character.isLowerCase(field.type().simpleName().charAt(0)))
+            .isPresent();
+    return valuesOf(version)
+        .allMatch(value -> primitive ? isUnset(value) : value instanceof AbstractValue.Null);
   }
 
   /** An entity that the code does not create has the id of the record or row that it comes from. */
   private ValueOrigins identifier() {
+    if (mapping.identifierFields().size() > 1) {
+      return ValueOrigins.union(mapping.identifierFields().stream().map(this::partOfKey));
+    }
     return (isCreatedHere() ? identifiers().findFirst() : replacedIdentifier())
         .map(id -> ValueOrigins.ofContent(id, invocation.state()))
         .orElse(ValueOrigins.of(Origin.RECORD));
+  }
+
+  /** Returns the origins of one of several fields that make up the key. */
+  private ValueOrigins partOfKey(String field) {
+    if (isCreatedHere() && isStamped(field)) {
+      return ValueOrigins.generatedBy(field);
+    }
+    return (isCreatedHere()
+            ? valuesOf(field).findFirst()
+            : PlainObjects.replacement(entity, field, invocation.state()))
+        .map(value -> ValueOrigins.of(value, invocation.state()))
+        .orElse(ValueOrigins.of(isCreatedHere() ? Origin.UNKNOWN : Origin.RECORD));
   }
 
   private Optional<AbstractValue> replacedIdentifier() {
@@ -436,7 +537,7 @@ final class WrittenEntity {
   }
 
   private Stream<AbstractValue> identifiers() {
-    return mapping.identifierField().stream().flatMap(this::valuesOf);
+    return mapping.identifierFields().stream().flatMap(this::valuesOf);
   }
 
   private Stream<AbstractValue> valuesOf(String field) {

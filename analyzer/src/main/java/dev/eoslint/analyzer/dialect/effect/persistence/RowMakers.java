@@ -1,0 +1,134 @@
+package dev.eoslint.analyzer.dialect.effect.persistence;
+
+import dev.eoslint.analyzer.dialect.effect.call.StoreSetup;
+import dev.eoslint.analyzer.dialect.effect.guard.Store;
+import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.TreeWalk;
+import dev.eoslint.analyzer.knowledge.names.Guess;
+import dev.eoslint.analyzer.source.FileKind;
+import dev.eoslint.analyzer.source.SourceFile;
+import dev.eoslint.analyzer.symbols.JavaProject;
+import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Searches the application for anything besides one save that can put a row into a table. It goes
+ * by names, and takes every doubt for such a way.
+ */
+record RowMakers(TypeSymbol entity, Store table, Invocation save) {
+
+  /** Returns whether each row of the table comes from this save, on this way to it. */
+  boolean isOnlyOne() {
+    return isOnlySave()
+        && save.frame().entered().stream().noneMatch(this::hasSeveralCallers)
+        && !StoreSetup.shows(StoreSetup::exportsRepositories, save)
+        && project().filesReferringTo(entity, file -> true).stream().noneMatch(this::mayCascade)
+        && !isFilledByStatement();
+  }
+
+  private boolean isOnlySave() {
+    Stream<SourceFile> files =
+        Stream.concat(Stream.of(entity), save.type().flatMap(JavaType::symbol).stream())
+            .flatMap(type -> project().filesReferringTo(type, file -> true).stream());
+    return uses(
+            files, RowMakers::saves, type -> type.name().equals(save.typeName()) || stores(type))
+        <= 1;
+  }
+
+  private static boolean saves(String method) {
+    return Guess.ENTITY_SAVING_METHOD.matches(method) || method.equals("merge");
+  }
+
+  /** Returns whether {@code type} is a repository of the entity. */
+  private boolean stores(JavaType type) {
+    return type.symbol().stream()
+        .flatMap(own -> own.superTypes().stream())
+        .flatMap(parent -> parent.arguments().stream())
+        .anyMatch(argument -> argument.name().equals(JavaType.of(entity).name()));
+  }
+
+  /** Another caller of a shared method may pass an object without an id. */
+  private boolean hasSeveralCallers(MethodSymbol method) {
+    String name = method.declaration().name();
+    TypeSymbol owner = method.owner();
+    return uses(
+            project().filesContaining(name).stream(),
+            name::equals,
+            type ->
+                type.name().equals(JavaType.of(owner).name())
+                    || owner.superTypeNames().contains(type.name())
+                    || type.symbol().filter(own -> own.lineage().contains(owner)).isPresent())
+        > 1;
+  }
+
+  /**
+   * Counts the calls of and references to methods of some names, except on fields whose type is
+   * another one of the project than those that {@code receiver} accepts.
+   */
+  private long uses(
+      Stream<SourceFile> files, Predicate<String> name, Predicate<JavaType> receiver) {
+    return files
+        .distinct()
+        .flatMap(file -> project().typesIn(file).stream())
+        .flatMap(
+            type ->
+                Stream.concat(
+                    TreeWalk.find(Expression.Call.class, type.declaration())
+                        .filter(call -> name.test(call.name()))
+                        .filter(
+                            call ->
+                                call.scope()
+                                    .flatMap(Expression::variableName)
+                                    .flatMap(type::field)
+                                    .filter(field -> field.type().symbol().isPresent())
+                                    .map(field -> receiver.test(field.type()))
+                                    .orElse(true))
+                        .map(Expression.Call::site),
+                    TreeWalk.find(Expression.MethodReference.class, type.declaration())
+                        .filter(reference -> name.test(reference.name()))
+                        .map(Expression.MethodReference::site)))
+        .distinct()
+        .count();
+  }
+
+  /** Returns whether a file has another entity that may save this one along with itself. */
+  private boolean mayCascade(SourceFile file) {
+    return project().typesIn(file).stream()
+        .filter(type -> !type.equals(entity))
+        .anyMatch(
+            type ->
+                type.lineage().contains(entity)
+                    || type.declaration().fields().stream()
+                        .flatMap(field -> field.annotations().stream())
+                        .anyMatch(annotation -> annotation.member("cascade").isPresent()));
+  }
+
+  /** Returns whether a script, a change log or a statement in the code may insert rows. */
+  private boolean isFilledByStatement() {
+    List<String> names = table.names().stream().map(RowMakers::plain).toList();
+    return Stream.concat(
+            Stream.of(FileKind.SQL, FileKind.XML, FileKind.YAML)
+                .flatMap(kind -> project().sources().files(kind).stream()),
+            Stream.of("INSERT", "insert into", "insertInto")
+                .flatMap(word -> project().filesContaining(word).stream()))
+        .map(file -> plain(project().contentOf(file)))
+        .anyMatch(
+            text ->
+                (text.contains("insert") || text.contains("loaddata"))
+                    && names.stream().anyMatch(text::contains));
+  }
+
+  private static String plain(String text) {
+    return text.replace("_", "").toLowerCase(Locale.ROOT);
+  }
+
+  private JavaProject project() {
+    return save.frame().type().project();
+  }
+}
