@@ -68,7 +68,7 @@ public final class GuardLedger {
 
   private final Set<Optional<String>> changedInPlace = new HashSet<>();
   private final Map<Place, Frame> frames = new HashMap<>();
-  private final Set<Store> written = new HashSet<>();
+  private final Set<Write> written = new HashSet<>();
   private final Set<Store> commanded = new HashSet<>();
 
   /** The checks of which no argument is seen to come from the record. */
@@ -105,8 +105,7 @@ public final class GuardLedger {
             Checks.guardsOf(invocation),
             !invocation.frame().handlesException(),
             UnitOfWork.around(invocation.frame()));
-    written.add(write.store());
-
+    written.add(write);
     taken.addAll(entry.guards);
     for (Check check : Checks.made(state)) {
       if (write.store().mayBe(check.store())) {
@@ -433,7 +432,13 @@ public final class GuardLedger {
     }
     // An inbox may be filled by another entry point, such as a record interceptor.
     return !marks.isEmpty()
-        || (check.store().isNamedLikeInbox() && written.stream().anyMatch(check.store()::mayBe));
+        || (check.store().isNamedLikeInbox()
+            && written.stream().anyMatch(write -> mayFill(write, check)));
+  }
+
+  /** Returns whether a write may add what a check looks for. An update adds no row. */
+  private static boolean mayFill(Write write, Check check) {
+    return write.assigned().isEmpty() ? check.store().mayBe(write.store()) : write.affects(check);
   }
 
   private Set<Entry> writesAfter(Check check) {
