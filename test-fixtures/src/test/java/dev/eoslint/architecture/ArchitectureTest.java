@@ -69,6 +69,7 @@ final class ArchitectureTest {
   private static final String SYMBOLS = ANALYZER + ".symbols";
   private static final String FRONTEND = ANALYZER + ".frontend";
   private static final String KOTLIN = ANALYZER + ".kotlin";
+  private static final String RECEIVER = ANALYZER + ".receiver";
   private static final String CHECKER = ANALYZER + ".checker";
   private static final String ENGINE = ANALYZER + ".engine";
   private static final String ENVIRONMENT = ANALYZER + ".environment";
@@ -130,6 +131,7 @@ final class ArchitectureTest {
         new Room(SYMBOLS, KAFKA, MODEL, SOURCE, IR),
         new Room(FRONTEND, KAFKA, MODEL, SOURCE, IR, SYMBOLS),
         new Room(KOTLIN, MODEL, SOURCE, LIBRARY, PROJECT, IR, FRONTEND),
+        new Room(RECEIVER, MODEL, SOURCE, CONFIG, PROJECT, IR, SYMBOLS),
         new Room(CHECKER, KAFKA, MODEL),
         new Room(ENGINE, KAFKA, MODEL, SOURCE, IR, SYMBOLS, CHECKER),
         new Room(ENVIRONMENT, KAFKA, MODEL, SOURCE, CONFIG, PROJECT, INFRA, IR, SYMBOLS, ENGINE),
@@ -147,6 +149,7 @@ final class ArchitectureTest {
             ENGINE,
             ENVIRONMENT,
             LIBRARY,
+            RECEIVER,
             FACTS),
         new Room(PIPELINE, KAFKA, MODEL, SOURCE, IR, SYMBOLS, CHECKER, ENGINE, FACTS, DIALECT),
         new Room(LINK, KAFKA, MODEL, PROJECT, INFRA, IR, SYMBOLS, FACTS),
@@ -155,6 +158,7 @@ final class ArchitectureTest {
             ANALYSIS,
             KOTLIN,
             LIBRARY,
+            RECEIVER,
             COVERAGE,
             KAFKA,
             MODEL,

@@ -31,6 +31,7 @@ import dev.eoslint.analyzer.project.Modules;
 import dev.eoslint.analyzer.project.NewerRelease;
 import dev.eoslint.analyzer.project.Project;
 import dev.eoslint.analyzer.project.VersionGaps;
+import dev.eoslint.analyzer.receiver.RepositoryReceivers;
 import dev.eoslint.analyzer.source.Deferred;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.Notice;
@@ -124,7 +125,8 @@ public final class ApplicationReader {
             options.progress(),
             Map.of(),
             options.classPaths().builtIn(),
-            options.demand());
+            options.demand(),
+            new RepositoryReceivers(sources, modules, moduleFiles, files, JavaFrontend::new));
     AnalyzedUnits analyzed =
         AnalyzedUnits.of(
             combinations.stream().map(workspace::in).toList(),

@@ -27,6 +27,7 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.pipeline.program.ShallowListeners;
 import dev.eoslint.analyzer.project.AnalysisUnit;
 import dev.eoslint.analyzer.project.ModuleFiles;
+import dev.eoslint.analyzer.receiver.KeyReceivers;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceTree;
@@ -66,6 +67,7 @@ final class UnitAnalysis {
       SourceTree sources,
       ConfigurationFiles configuration,
       GeneratedSources generated,
+      KeyReceivers receivers,
       ModulePart part) {
     this.programs = part.programs();
     Set<SourceFile> foreign = part.foreign();
@@ -114,7 +116,8 @@ final class UnitAnalysis {
             workspace.classPathOf(unit),
             inputs.demand(),
             workspace.progress(),
-            facts);
+            facts,
+            receivers);
     // As in Spring, the conditions of a class are decided before it adds its property sources.
     this.configurations = withoutJars.with(Dialects.jarClasses(initial));
     this.context = initial.with(configurations);
@@ -139,17 +142,19 @@ final class UnitAnalysis {
   }
 
   /**
-   * Analyses a unit, and reads files only through {@code sources} and {@code configuration}. If a
-   * dialect fails, the unit has no facts: half of them could give false findings.
+   * Analyses a unit, and reads files only through {@code sources}, {@code configuration} and {@code
+   * receivers}. If a dialect fails, the unit has no facts: half of them could give false findings.
    */
   static UnitFacts run(
       UnitInputs inputs,
       Workspace workspace,
       SourceTree sources,
       ConfigurationFiles configuration,
-      GeneratedSources generated) {
+      GeneratedSources generated,
+      KeyReceivers receivers) {
     Function<ModulePart, UnitAnalysis> of =
-        part -> new UnitAnalysis(inputs, workspace, sources, configuration, generated, part);
+        part ->
+            new UnitAnalysis(inputs, workspace, sources, configuration, generated, receivers, part);
     Supplier<UnitAnalysis> ofWhole = () -> of.apply(ModulePart.WHOLE);
     UnitAnalysis whole = ofWhole.get();
     try {

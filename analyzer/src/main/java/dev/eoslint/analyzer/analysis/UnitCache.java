@@ -52,6 +52,7 @@ final class UnitCache {
       ReadSet reads,
       GeneratedSources generated,
       Map<SourceFile, Optional<ConfigFile>> configuration,
+      AskedReceivers receivers,
       UnitFacts facts) {
 
     boolean holdsFor(UnitInputs current, Workspace workspace) {
@@ -60,7 +61,8 @@ final class UnitCache {
           && generated.areUnchangedIn(workspace.builtModulesOf(current.unit()))
           && configuration.entrySet().stream()
               .allMatch(
-                  file -> workspace.configuration().read(file.getKey()).equals(file.getValue()));
+                  file -> workspace.configuration().read(file.getKey()).equals(file.getValue()))
+          && receivers.areUnchangedIn(workspace.receivers());
     }
   }
 
@@ -80,11 +82,18 @@ final class UnitCache {
     SourceTree tracked = reads.track(visible);
     ConfigurationFiles configuration = workspace.configuration().readingFrom(tracked);
     GeneratedSources generated = new GeneratedSources(workspace.builtModulesOf(inputs.unit()));
+    AskedReceivers asked = new AskedReceivers();
     UnitFacts facts;
     try {
       facts =
           withInventory(
-              UnitAnalysis.run(inputs, workspace, tracked, configuration, generated),
+              UnitAnalysis.run(
+                  inputs,
+                  workspace,
+                  tracked,
+                  configuration,
+                  generated,
+                  asked.track(workspace.receivers())),
               inputs.unit(),
               workspace,
               tracked);
@@ -94,7 +103,7 @@ final class UnitCache {
     facts = facts.withOverrun(budget.overrun());
     entries.put(
         inputs.unit().main(),
-        new Entry(inputs, reads, generated, configuration.readSoFar(), facts));
+        new Entry(inputs, reads, generated, configuration.readSoFar(), asked, facts));
     return facts;
   }
 

@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.model.KafkaVersions;
 import dev.eoslint.analyzer.project.AnalysisUnit;
 import dev.eoslint.analyzer.project.ModuleFiles;
 import dev.eoslint.analyzer.project.Modules;
+import dev.eoslint.analyzer.receiver.KeyReceivers;
 import dev.eoslint.analyzer.source.Progress;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.nio.file.Path;
@@ -30,7 +31,8 @@ record Workspace(
     Progress progress,
     Map<ApplicationModule, ClassPath> classPaths,
     Optional<Path> builtIn,
-    Demand demand) {
+    Demand demand,
+    KeyReceivers receivers) {
 
   /** Returns the folders in which the build of a unit has run; none if its output is not read. */
   List<Path> builtModulesOf(AnalysisUnit unit) {
@@ -58,7 +60,8 @@ record Workspace(
         progress,
         jars.classPaths(),
         builtIn,
-        demand);
+        demand,
+        receivers);
   }
 
   Workspace in(DeploymentEnvironment other) {
@@ -74,6 +77,7 @@ record Workspace(
         progress,
         classPaths,
         builtIn,
-        demand);
+        demand,
+        receivers);
   }
 }

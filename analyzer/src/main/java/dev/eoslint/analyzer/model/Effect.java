@@ -168,6 +168,12 @@ public record Effect(
      * It overwrites under a key that an earlier write of the same run has made, or that no record
      * has to give.
      */
-    GIVEN_KEY
+    GIVEN_KEY,
+    /** The receiver of the request is in the sources, and nothing there reads its key. */
+    IGNORED_KEY,
+    /**
+     * That receiver does not name the key, but other code may honor it or a repeat may be harmless.
+     */
+    UNCONFIRMED_KEY
   }
 }

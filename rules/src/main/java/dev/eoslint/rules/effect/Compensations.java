@@ -46,7 +46,8 @@ record Compensations(List<RetryContext.Compensation> all) {
                 .allMatch(
                     request ->
                         request.isUnguarded()
-                            && request.basis() == Effect.Basis.CODE
+                            && (request.basis() == Effect.Basis.CODE
+                                || request.basis() == Effect.Basis.IGNORED_KEY)
                             && request.declarableType().isPresent())
         ? advised
             .withSeverity(Severity.INFO)

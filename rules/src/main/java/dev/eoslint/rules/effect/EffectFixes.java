@@ -32,6 +32,8 @@ enum EffectFixes {
   private static final String OF_REJECTED_INSERT =
       "Look the row up by that key and insert it only if it is missing, or use an upsert. Keep any Kafka send outside that check. Skip the writes that commit together with the insert too, and make all others safe to repeat, since a retry now reaches them.";
 
+  private static final String OF_IGNORED_KEY =
+      "Have the endpoint read the header, store the key in the same transaction as its change, and skip a known key. A repeat is already safe if the endpoint recognizes it in another way, such as by an id in the body.";
   private static final String KEEP_SENDING =
       " Keep any Kafka send outside that check; if it reports an outcome, store that with the id and send it again.";
 
@@ -76,6 +78,9 @@ enum EffectFixes {
   }
 
   String of(Effect effect) {
+    if (effect.basis() == Effect.Basis.IGNORED_KEY) {
+      return OF_IGNORED_KEY;
+    }
     String id = "the " + subject + " id";
     // Under the id alone, all but one of the writes or requests of an event would be dropped.
     String choice =

@@ -60,7 +60,20 @@ public record RepeatedEffects(String where, String cause) {
             fault);
   }
 
+  private Problem ignoredKey(Effect effect) {
+    return explained(
+        Problem.at(
+                effect.site(),
+                message(subject(effect), effect, "has a key that its receiver ignores"))
+            .withWhy("%s, and %s. So the key does nothing.".formatted(cause, effect.reason())),
+        effect,
+        effect.evidence());
+  }
+
   private Problem unguarded(Effect effect) {
+    if (effect.basis() == Basis.IGNORED_KEY) {
+      return ignoredKey(effect);
+    }
     String fault =
         !effect.kind().isRequest()
             ? "is not idempotent"

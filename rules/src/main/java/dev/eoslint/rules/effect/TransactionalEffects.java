@@ -56,7 +56,9 @@ public record TransactionalEffects(RepeatedEffects wording) {
           UNKNOWN_CONTENT,
           UNKNOWN_CODE,
           UNKNOWN_ROW,
-          GIVEN_KEY ->
+          GIVEN_KEY,
+          IGNORED_KEY,
+          UNCONFIRMED_KEY ->
           problem;
     };
   }
@@ -172,7 +174,8 @@ public record TransactionalEffects(RepeatedEffects wording) {
   private static Optional<String> assumption(Basis basis) {
     return Optional.ofNullable(
         switch (basis) {
-          case CODE, SCHEMA_WITHOUT_KEY, UNKNOWN_ROW, GIVEN_KEY -> null;
+          case CODE, SCHEMA_WITHOUT_KEY, UNKNOWN_ROW, GIVEN_KEY, IGNORED_KEY, UNCONFIRMED_KEY ->
+              null;
           case UNKNOWN_SCHEMA ->
               "This assumes that no unique key stops a second row: the sources declare none.";
           case UNKNOWN_ID ->

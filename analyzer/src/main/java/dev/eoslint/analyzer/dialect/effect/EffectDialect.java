@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.dialect.effect.catalogue.HarmlessLibraries;
 import dev.eoslint.analyzer.dialect.effect.guard.StoreLog;
 import dev.eoslint.analyzer.dialect.effect.guard.StoredReads;
 import dev.eoslint.analyzer.dialect.effect.http.GeneratedClients;
+import dev.eoslint.analyzer.dialect.effect.http.IgnoredKeys;
 import dev.eoslint.analyzer.dialect.effect.http.InterfaceClients;
 import dev.eoslint.analyzer.dialect.effect.http.RequestInterceptors;
 import dev.eoslint.analyzer.dialect.effect.mapper.MapperFiles;
@@ -71,6 +72,7 @@ public final class EffectDialect implements Dialect {
             new GeneratedValues(),
             new PartitionValues(),
             new BodyKeys(reporter),
+            new IgnoredKeys(module.receivers(), module.unit().main()),
             new StoredReads(),
             new DocumentResults(),
             new StoreLog(module.facts(), reporter.ledger()));

@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.model.KafkaVersions;
 import dev.eoslint.analyzer.project.AnalysisUnit;
 import dev.eoslint.analyzer.project.ModuleDependencies;
 import dev.eoslint.analyzer.project.Modules;
+import dev.eoslint.analyzer.receiver.KeyReceivers;
 import dev.eoslint.analyzer.source.Progress;
 import dev.eoslint.analyzer.symbols.JavaProject;
 
@@ -28,6 +29,7 @@ import dev.eoslint.analyzer.symbols.JavaProject;
  * @param demand which flows to search
  * @param progress can cancel the search
  * @param facts collects what the dialects find
+ * @param receivers the endpoints of all modules, for requests with a key
  */
 public record ModuleContext(
     AnalysisUnit unit,
@@ -40,13 +42,14 @@ public record ModuleContext(
     ClassPath classPath,
     Demand demand,
     Progress progress,
-    FactCollector facts) {
+    FactCollector facts,
+    KeyReceivers receivers) {
 
   /** Returns this context with another view of the configuration. */
   public ModuleContext with(Configurations other) {
     return new ModuleContext(
         unit, project, other, modules, constants, keys, versions, classPath, demand, progress,
-        facts);
+        facts, receivers);
   }
 
   /** Returns the dependencies of the module under analysis. */

@@ -190,6 +190,10 @@ record CallItems(MainFindings findings, Objections objections) {
 
   /** Returns a sentence on a guard that is seen but not proven, with the place of that guard. */
   private static String doubtOf(IdempotencyEvidence guard, Effect effect) {
+    if (effect.basis() == Effect.Basis.UNCONFIRMED_KEY
+        && guard.kind() == IdempotencyEvidence.Kind.KEY) {
+      return "The key of '%s' may do nothing: %s.".formatted(effect.call(), effect.reason());
+    }
     Site place = guard.site();
     String where =
         place.equals(effect.site())

@@ -17,6 +17,7 @@ import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.PassGrounds;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
+import dev.eoslint.analyzer.source.Deferred;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -33,6 +34,7 @@ public final class Draft {
 
   private static final String VERB = "verb";
   private static final String URL = "url";
+  private static final String BASE = "base url";
   private static final String BODY = "body";
 
   private static final String URL_VARIABLES = "url variables";
@@ -100,8 +102,23 @@ public final class Draft {
     return get(URL);
   }
 
+  /**
+   * Sets the address. The one before it becomes the base, unless it is only a piece of the path.
+   */
   public void url(AbstractValue url) {
+    url()
+        .filter(earlier -> base().isEmpty() || earlier.asValue().display().contains("://"))
+        .ifPresent(this::base);
     attributes.put(URL, url);
+  }
+
+  /** Returns the address that a relative {@link #url} continues. */
+  public Optional<AbstractValue> base() {
+    return get(BASE);
+  }
+
+  public void base(AbstractValue base) {
+    attributes.put(BASE, base);
   }
 
   /** Returns the values for the placeholders of the URL: a list in their order, or a map. */
@@ -243,6 +260,8 @@ public final class Draft {
     QUERY,
     /** It has headers of unknown names, into which no data is seen to flow. */
     UNKNOWN_HEADERS,
+    /** A key that counts as a header is really in the path, the query or the body. */
+    KEY_OUTSIDE_HEADERS,
     /** It is a message of a service, or is becoming one. */
     MESSAGE
   }

@@ -51,7 +51,7 @@ public record RequestKeys(Draft draft) {
     return Stream.of(
             named(HEADER)
                 .filter(declared.or(IdempotencyNames::isKeyHeader))
-                .map(name -> keyOf(HEADER, name, call)),
+                .map(name -> keyOf(HEADER, name, call).inHeader(name)),
             named(KEY).map(name -> keyOf(KEY, name, call)),
             named(UNIQUE_ID).map(name -> keyOf(UNIQUE_ID, name, call)),
             draft

@@ -153,6 +153,10 @@ final class AnnotatedRequest {
               ? "Idempotency-Key"
               : parameter.name();
       draft.header(AbstractValue.known(name, parameter.site()), argument, invocation.site());
+      // Feign's @Param may fill the template of a header.
+      if (!parameter.hasAnnotation("Param")) {
+        draft.mark(Draft.Mark.KEY_OUTSIDE_HEADERS);
+      }
     } else if (RequestKeys.inBody(argument, invocation).isPresent()) {
       draft.body(argument);
     } else if (PATH_PARAMETERS.stream().anyMatch(parameter::hasAnnotation)) {

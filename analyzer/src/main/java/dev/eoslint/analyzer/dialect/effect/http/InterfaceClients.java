@@ -145,6 +145,7 @@ public record InterfaceClients(
       TypeSymbol client, MethodSymbol method, RequestAnnotation request, Invocation invocation) {
     Draft draft = AnnotatedRequest.of(request.annotation(), request.verb(), method, invocation);
     draft.family(family(request.name()));
+    draft.base(CallObjects.constant(InterfaceAddress.of(client, method)));
     draft.call(client.displayName() + "." + invocation.method());
     return send(draft, method, invocation);
   }
@@ -167,7 +168,11 @@ public record InterfaceClients(
     for (String family : draft.family().map(List::of).orElse(OF_GENERATED_CLIENTS)) {
       write = interceptors.considered(write, Optional.of(family), invocation);
     }
-    reporter.happens(EffectKind.HTTP, draft.call().orElseThrow(), write, invocation);
+    reporter.happens(
+        EffectKind.HTTP,
+        draft.call().orElseThrow(),
+        IgnoredKeys.considered(write, draft, invocation),
+        invocation);
   }
 
   private boolean isLazy(JavaType result) {

@@ -85,8 +85,11 @@ public final class RequestInterceptors implements LibrarySemantics {
               name ->
                   IdempotencyNames.isExplicitKeyHeader(name)
                       || Declarations.at(invocation).isKeyAnywhere(name))
-          .map("the interceptor's header '%s'"::formatted)
-          .map(holder -> IdempotencyKey.of(holder, key, invocation))
+          .map(
+              name ->
+                  IdempotencyKey.of(
+                          "the interceptor's header '%s'".formatted(name), key, invocation)
+                      .inHeader(name))
           .ifPresent(recording.get()::add);
     }
     return Optional.empty();

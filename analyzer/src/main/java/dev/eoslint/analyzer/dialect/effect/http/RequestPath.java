@@ -78,9 +78,13 @@ record RequestPath(Draft draft, State state) {
     return List.of(path.split("/", -1));
   }
 
-  /** Returns the address with braces for each part that is not known. */
   private String template() {
-    Value url = url().asValue();
+    return template(url());
+  }
+
+  /** Returns an address with braces for each part that is not known. */
+  static String template(AbstractValue address) {
+    Value url = address.asValue();
     return (url instanceof Value.Composite composite ? composite.parts() : List.of(url))
         .stream().map(part -> part.textByDefault().orElse("{}")).collect(Collectors.joining());
   }

@@ -112,6 +112,7 @@ public record RequestSteps(
         objects.isClosure(argument) ? objects.runOnNew(argument, URI_BUILDER) : argument;
     Optional<Draft> built = objects.draftOf(value);
     if (built.isPresent()) {
+      built.get().base().ifPresent(draft::url);
       built.get().url().ifPresent(draft::url);
       built.get().urlVariables().ifPresent(draft::urlVariables);
     } else {
@@ -266,7 +267,8 @@ public record RequestSteps(
     reporter.happens(
         deferred.map(Draft.Deferred::kind).orElse(EffectKind.HTTP),
         outcome.call(),
-        interceptors.considered(write, draft.family(), invocation),
+        IgnoredKeys.considered(
+            interceptors.considered(write, draft.family(), invocation), draft, invocation),
         invocation);
     if (draft.verb().equals(Optional.of("GET"))
         && draft.url().isPresent()

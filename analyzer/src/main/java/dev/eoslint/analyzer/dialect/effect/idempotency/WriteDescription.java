@@ -146,7 +146,7 @@ public record WriteDescription(
                 key ->
                     isOpen(key.origins()) && given.areValueOf(key.site())
                         ? new IdempotencyKey(
-                            key.holder(), again, key.site(), key.kind(), key.agreed())
+                            key.holder(), again, key.site(), key.kind(), key.agreed(), key.header())
                         : key)
             .toList(),
         guards,
@@ -182,6 +182,11 @@ public record WriteDescription(
   public WriteDescription carrying(Collection<IdempotencyKey> more) {
     return new WriteDescription(
         operation, harm, keys, rewritten, plus(idempotencyKeys, more), guards, basis, secondRun);
+  }
+
+  /** Returns the same write with other idempotency keys. */
+  public WriteDescription withKeys(List<IdempotencyKey> others) {
+    return new WriteDescription(operation, harm, keys, rewritten, others, guards, basis, secondRun);
   }
 
   public WriteDescription guardedBy(List<IdempotencyEvidence> more) {

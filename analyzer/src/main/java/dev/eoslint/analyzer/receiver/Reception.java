@@ -1,0 +1,13 @@
+package dev.eoslint.analyzer.receiver;
+
+import dev.eoslint.analyzer.model.Site;
+import java.util.Optional;
+
+/**
+ * An endpoint whose application does not name the header of a key.
+ *
+ * @param endpoint its class and method, for messages
+ * @param site the name of its method
+ * @param doubt what may handle the header all the same, as a clause; empty if nothing does
+ */
+public record Reception(String endpoint, Site site, Optional<String> doubt) {}
