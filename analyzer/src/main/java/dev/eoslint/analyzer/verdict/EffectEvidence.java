@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.model.Grounds.Doubt;
 import dev.eoslint.analyzer.model.Grounds.Harm;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.UnconfirmedKey;
 import java.util.List;
 
 /** What a second execution of an effect does. */
@@ -38,8 +39,10 @@ final class EffectEvidence {
     List<IdempotencyEvidence> guards = guards(effect);
     if (!guards.isEmpty()) {
       boolean voided = known.shows(Harm.DUPLICATE) || known.shows(Harm.REPETITION);
-      if (!voided && restsOnUnconfirmedKey(effect)) {
-        return again.and(ofUnconfirmedKey(effect));
+      if (!voided && UnconfirmedKey.isOnlyGuardOf(effect)) {
+        return again.and(
+            Grounds.open(
+                Doubt.DUPLICATE, site, UnconfirmedKey.reason(effect), UnconfirmedKey.STEP));
       }
       return voided
           ? Grounds.NONE
@@ -63,19 +66,6 @@ final class EffectEvidence {
                     "external-effect-in-transaction",
                     "external-effect-without-idempotency-key",
                     "database-commit-in-transaction"));
-  }
-
-  private static boolean restsOnUnconfirmedKey(Effect effect) {
-    return effect.basis() == Effect.Basis.UNCONFIRMED_KEY
-        && guards(effect).stream().allMatch(guard -> guard.kind() == IdempotencyEvidence.Kind.KEY);
-  }
-
-  private static Grounds ofUnconfirmedKey(Effect effect) {
-    return Grounds.open(
-        Doubt.DUPLICATE,
-        effect.site(),
-        "The key of '%s' may do nothing: %s.".formatted(effect.call(), effect.reason()),
-        "Have the endpoint read the header and skip a known key. If other code does that, list the header under 'keys' in the 'effects' of .eoslint.yml.");
   }
 
   private static List<IdempotencyEvidence> guards(Effect effect) {

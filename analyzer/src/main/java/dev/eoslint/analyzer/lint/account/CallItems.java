@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.model.EntityChange;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.PassGrounds;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.UnconfirmedKey;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.SettingsEntry;
 import java.util.Comparator;
@@ -169,6 +170,12 @@ record CallItems(MainFindings findings, Objections objections) {
   }
 
   private static CheckedItem withoutGrounds(Effect effect, Site site) {
+    if (UnconfirmedKey.isOnlyGuardOf(effect)) {
+      return Items.EFFECTS.notChecked(
+          site,
+          UnconfirmedKey.reason(effect),
+          UnconfirmedKey.STEP + " " + SettingsEntry.of(effect));
+    }
     String reason =
         effect.evidence().stream()
             .filter(IdempotencyEvidence::accepted)
@@ -190,10 +197,6 @@ record CallItems(MainFindings findings, Objections objections) {
 
   /** Returns a sentence on a guard that is seen but not proven, with the place of that guard. */
   private static String doubtOf(IdempotencyEvidence guard, Effect effect) {
-    if (effect.basis() == Effect.Basis.UNCONFIRMED_KEY
-        && guard.kind() == IdempotencyEvidence.Kind.KEY) {
-      return "The key of '%s' may do nothing: %s.".formatted(effect.call(), effect.reason());
-    }
     Site place = guard.site();
     String where =
         place.equals(effect.site())
