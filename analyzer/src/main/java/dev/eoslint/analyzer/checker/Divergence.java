@@ -19,7 +19,8 @@ public record Divergence(Kind kind, Step call, Step check, Site mark) {
         && change.write() != null
         && lookup.check() != null
         && change.write().store().equals(lookup.check().store())
-        && (call.mayHarmWhenRepeated() || change.write().change() == Step.Change.DELETE);
+        && (change.repetition() == Step.Repetition.ADDS
+            || change.write().change() == Step.Change.DELETE);
   }
 
   /** What the retry does. */

@@ -120,7 +120,7 @@ record Redelivery(Run first, Durable stored, Run retry) {
             step ->
                 step.action() instanceof Step.Access access
                     && (replacing.contains(step.site())
-                        || (!before.contains(step) && !overwritesAgain(access, before))))
+                        || (!before.contains(step) && !overwritesAgain(step, access))))
         .toList();
   }
 
@@ -128,23 +128,31 @@ record Redelivery(Run first, Durable stored, Run retry) {
     return run.snapshots().get(run.snapshots().size() - 1).state();
   }
 
-  /** Returns whether a write only updates what the first run has created, or fills a cache. */
-  private static boolean overwritesAgain(Step.Access access, Set<Step> before) {
+  /**
+   * Returns whether a write only updates or replaces what the first run has created, or fills a
+   * cache. One without a store of its own saves a row that the code has loaded.
+   */
+  private boolean overwritesAgain(Step step, Step.Access access) {
     Step.Write write = access.write();
-    return write != null
-        && access.repetition() == Step.Repetition.ABSORBED
-        && write.change() != Step.Change.DELETE
-        && (write.store().startsWith(FailureDomain.KEY_VALUE_STORE.name())
-            || before.stream()
-                .map(Redelivery::storeWrittenBy)
-                .flatMap(Optional::stream)
-                .anyMatch(write.store()::equals));
+    return access.repetition() == Step.Repetition.ABSORBED
+        && (write == null
+            ? isWrittenByBoth(step)
+            : holdsRow(write.store(), retry)
+                && (write.store().startsWith(FailureDomain.KEY_VALUE_STORE.name())
+                    || holdsRow(write.store(), first)));
   }
 
-  private static Optional<String> storeWrittenBy(Step step) {
-    return step.action() instanceof Step.Access access
-        ? Optional.ofNullable(access.write()).map(Step.Write::store)
-        : Optional.empty();
+  private static boolean holdsRow(String store, Run run) {
+    Durable.Row row = endOf(run).rows().get(new Durable.Key(store, 0));
+    return row != null && row.change() != Step.Change.DELETE;
+  }
+
+  private boolean isWrittenByBoth(Step save) {
+    return endOf(retry).rows().entrySet().stream()
+        .anyMatch(
+            row ->
+                row.getValue().write().equals(save.site())
+                    && holdsRow(row.getKey().store(), first));
   }
 
   /**

@@ -60,6 +60,7 @@ final class EffectItems {
     rolledBack.forEach(each -> byBegin.remove(each.transaction(), List.of()));
     PartialTransactions partial = new PartialTransactions(application, findings);
     partial.pieces().forEach(site -> byBegin.remove(site, List.of()));
+    List<CheckedItem> divergent = divergentRetries().toList();
     return Stream.of(
             notRun.stream(),
             evident.switchedOff().stream().map(EffectItems::ofSwitchedOff),
@@ -67,8 +68,14 @@ final class EffectItems {
             rolledBack.stream()
                 .map(SenderEffect::effect)
                 .map(write -> CallItems.ofRolledBack(CallItems.inOwnCode(write), write.call())),
-            divergentRetries(),
-            byBegin.entrySet().stream().flatMap(each -> of(each.getKey(), each.getValue())),
+            divergent.stream(),
+            byBegin.entrySet().stream()
+                .flatMap(each -> of(each.getKey(), each.getValue()))
+                .filter(
+                    item ->
+                        item.outcome() == CheckedItem.Outcome.FAILED
+                            || divergent.stream()
+                                .noneMatch(open -> open.site().equals(item.site()))),
             unread.beside(
                 Stream.of(
                         byBegin.values().stream().flatMap(List::stream),

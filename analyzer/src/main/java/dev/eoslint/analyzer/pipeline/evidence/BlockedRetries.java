@@ -52,7 +52,11 @@ record BlockedRetries(FlowCode code, Search search) {
       // An abort discards the sends before the insert too.
       Optional<IdempotencyEvidence> lost =
           first(Event::isSend, "the Kafka send is never committed")
-              .or(() -> insert.marksEvent() ? Optional.empty() : otherWork(event));
+              .or(
+                  () ->
+                      insert.marksEvent() || insert.afterLookup()
+                          ? Optional.empty()
+                          : otherWork(event));
       Stream.concat(path.futileHandler().stream(), lost.stream())
           .forEach(found -> flows.guards(event.site(), event.frame().path(), found));
     }

@@ -18,6 +18,7 @@ import dev.eoslint.analyzer.source.Progress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -26,6 +27,9 @@ import java.util.stream.Stream;
  * and duplicates were found, whether a call was reached, and what guards it.
  */
 public final class Search {
+  private static final Set<Violation.Cause> OF_REDELIVERY =
+      Set.of(Violation.Cause.RETRY_THROWS, Violation.Cause.OTHER_OUTCOME);
+
   private final FlowCode code;
   private final HazardGrounds hazards;
   private final List<Part> parts;
@@ -58,7 +62,9 @@ public final class Search {
     /** Only the pipeline's own program knows when offsets are committed and records redelivered. */
     public Stream<Violation> violations() {
       return result.violations().stream()
-          .filter(each -> isPipeline() || each.cause().loses())
+          .filter(
+              each ->
+                  isPipeline() || (each.cause().loses() && !OF_REDELIVERY.contains(each.cause())))
           .filter(each -> !isSender() || !(each.step().action() instanceof Step.Unseen))
           .filter(each -> !described.checkpoints() || each.cause() != Violation.Cause.BUFFERED)
           .filter(each -> !confirmsInCallback || each.cause() != Violation.Cause.UNCONFIRMED_SEND)
@@ -189,7 +195,12 @@ public final class Search {
   /** Returns whether a retry throws because it repeats an insert. */
   public boolean failsOnUniqueKey(Violation violation) {
     return violation.cause() == Violation.Cause.RETRY_THROWS
-        && code.effectAt(violation.site()).filter(Effect::failsOnRetry).isPresent();
+        && reachedAt(violation.site())
+            .anyMatch(
+                step ->
+                    step.action() instanceof Step.Access access
+                        && access.write() != null
+                        && access.write().change() == Step.Change.INSERT_UNIQUE);
   }
 
   /** Returns the name of the call at {@code site}, for people. */

@@ -133,7 +133,12 @@ public record SearchGrounds(FlowCode code, Search search, HazardGrounds hazards)
     return Stream.concat(
             Stream.of(retry.call().site()),
             Stream.of(retry.mark()).filter(any -> retry.changesMarkedStore()))
-        .filter(write -> code.effectAt(write).filter(Effect::isUnguarded).isEmpty());
+        .filter(write -> code.effectAt(write).filter(SearchGrounds::hasNothingToPassOn).isEmpty());
+  }
+
+  private static boolean hasNothingToPassOn(Effect effect) {
+    return effect.repetition() != Effect.Repetition.SAME_END_STATE
+        && effect.evidence().stream().noneMatch(IdempotencyEvidence::accepted);
   }
 
   /**

@@ -275,6 +275,13 @@ public final class GuardLedger {
         && writesAfter(check).stream().allMatch(mark -> mark.unit.equals(unit));
   }
 
+  /**
+   * Returns whether a branch asks if enough is left of an amount, which it may be in a retry too.
+   */
+  private boolean testsAmount(Guard guard) {
+    return guard.check().kind() == Check.Kind.LOOKUP && isChangedAmount(guard.check());
+  }
+
   private Optional<IdempotencyEvidence> evidence(Guard guard, Frame effect) {
     Check check = guard.check();
     if (check.kind() == Check.Kind.UNSEEN_LOOKUP) {
@@ -293,7 +300,10 @@ public final class GuardLedger {
             && check.column().isEmpty()
             && check.store().equals(Store.of(FailureDomain.RELATIONAL_DATABASE, ""));
     boolean holds =
-        !vague && !guard.testsLimit(effect) && stopsRetry(guard, write -> write.runsWith(effect));
+        !vague
+            && !testsAmount(guard)
+            && !guard.testsLimit(effect)
+            && stopsRetry(guard, write -> write.runsWith(effect));
     if (!holds && (guard.found().orElse(true) || check.column().isPresent())) {
       return Optional.empty();
     }

@@ -330,10 +330,12 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
                                 read.store().is(store)
                                     && read.column().equals(Optional.of(field.getKey()))
                                     && accumulates(read, field.getValue(), save)));
-    return Stream.of(modified.stream(), copied, accumulatedInCopy(entity, store, state))
-        .flatMap(columns -> columns)
-        .findFirst()
-        .map(LoadedEntities::describe);
+    List<Check> changed =
+        Stream.of(modified.stream(), copied, accumulatedInCopy(entity, store, state))
+            .flatMap(columns -> columns)
+            .toList();
+    changed.forEach(reporter.ledger()::addChangeOfAmount);
+    return changed.stream().findFirst().map(LoadedEntities::describe);
   }
 
   /**
