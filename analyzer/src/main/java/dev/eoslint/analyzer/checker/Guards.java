@@ -103,7 +103,7 @@ final class Guards {
   private Map<Step, Guard> guardsOn(BranchChoices route) {
     Scenario alone = runner.alone(route);
     Run first = runner.run(alone);
-    Durable end = first.snapshots().get(first.snapshots().size() - 1).state();
+    Durable end = first.state();
     Run second =
         runner.run(alone.after(new Durable(Durable.EMPTY.committed(), end.stored(), end.rows())));
     List<RunEvent> again = second.events();

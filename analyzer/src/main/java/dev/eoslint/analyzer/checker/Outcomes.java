@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.checker.machine.RunEvent;
 import dev.eoslint.analyzer.checker.machine.RunEvent.Detail;
 import dev.eoslint.analyzer.checker.machine.RunEvent.Kind;
 import dev.eoslint.analyzer.checker.machine.Scenario;
+import dev.eoslint.analyzer.checker.machine.StoredColumns;
 import dev.eoslint.analyzer.checker.program.Step;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -122,7 +123,7 @@ final class Outcomes {
         HarmPatterns.partialOutput(record, history).ifPresent(this::add);
       }
       if (!isMalformed(record) && !expected.rejects()) {
-        compare(expected, record, (restart.passed() & record) != 0, patterns, history);
+        compare(expected, record, restart, patterns, history);
       }
     }
   }
@@ -136,13 +137,29 @@ final class Outcomes {
     }
   }
 
+  /**
+   * Returns whether a skipped step would only save a loaded entity whose changes are stored
+   * already.
+   */
+  private boolean savesWhatIsStored(Step step, int record, Run restart) {
+    return step.action() instanceof Step.Access save
+        && save.write() == null
+        && save.relational()
+        && save.repetition() == Step.Repetition.ABSORBED
+        && StoredColumns.agree(
+            restart.state(),
+            runner.run(scenario.withoutFaults()).state(),
+            Integer.numberOfTrailingZeros(record));
+  }
+
   private boolean isMalformed(int record) {
     return run.struck().stream()
         .anyMatch(fault -> fault.kind() == Fault.Kind.MALFORMED && fault.records() == record);
   }
 
   private void compare(
-      Expectation expected, int record, boolean passed, boolean patterns, History history) {
+      Expectation expected, int record, Run restart, boolean patterns, History history) {
+    boolean passed = (restart.passed() & record) != 0;
     Map<Step, Integer> counts = History.counts(history.events(), record);
     counts.forEach(
         (step, count) -> {
@@ -157,7 +174,10 @@ final class Outcomes {
     if (passed) {
       for (Step step : losses.lostSteps(record, expected, counts, history)) {
         runner.visit(history);
-        add(new Harm(losses.blameFor(step, record, history), step, record, history));
+        Diagnosis.Blame blame = losses.blameFor(step, record, history);
+        if (blame.cause() != Cause.MARKED_EARLY || !savesWhatIsStored(step, record, restart)) {
+          add(new Harm(blame, step, record, history));
+        }
       }
     }
     if (patterns) {

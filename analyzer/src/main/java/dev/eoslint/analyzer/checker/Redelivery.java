@@ -114,7 +114,7 @@ record Redelivery(Run first, Durable stored, Run retry) {
   private List<Step> otherWrites() {
     Set<Step> before = History.counts(first.events(), 1).keySet();
     Set<Site> replacing =
-        StoredColumns.replacingWrites(endOf(first), endOf(retry)).collect(Collectors.toSet());
+        StoredColumns.replacingWrites(first.state(), retry.state()).collect(Collectors.toSet());
     return History.counts(retry.events(), 1).keySet().stream()
         .filter(
             step ->
@@ -122,10 +122,6 @@ record Redelivery(Run first, Durable stored, Run retry) {
                     && (replacing.contains(step.site())
                         || (!before.contains(step) && !overwritesAgain(step, access))))
         .toList();
-  }
-
-  private static Durable endOf(Run run) {
-    return run.snapshots().get(run.snapshots().size() - 1).state();
   }
 
   /**
@@ -143,12 +139,12 @@ record Redelivery(Run first, Durable stored, Run retry) {
   }
 
   private static boolean holdsRow(String store, Run run) {
-    Durable.Row row = endOf(run).rows().get(new Durable.Key(store, 0));
+    Durable.Row row = run.state().rows().get(new Durable.Key(store, 0));
     return row != null && row.change() != Step.Change.DELETE;
   }
 
   private boolean isWrittenByBoth(Step save) {
-    return endOf(retry).rows().entrySet().stream()
+    return retry.state().rows().entrySet().stream()
         .anyMatch(
             row ->
                 row.getValue().write().equals(save.site())

@@ -81,9 +81,15 @@ final class SecondRuns {
                         || each.getKey().kind() == Divergence.Kind.THROWS));
   }
 
-  /** Returns the retries of a route, the usual one first; none if its first run stores nothing. */
+  /** Returns the retries of a route, the usual one first; none if they meet nothing stored. */
   private List<Redelivery> waysOn(BranchChoices route) {
-    Scenario alone = runner.alone(route.settlingAs(route));
+    Scenario sliced = runner.alone(route.settlingAs(route));
+    if (beforeKafkaCommit(runner.run(sliced))
+        .filter(state -> !runner.run(sliced.after(state)).sightings().isEmpty())
+        .isEmpty()) {
+      return List.of();
+    }
+    Scenario alone = sliced.notingOutputs();
     Run first = runner.run(alone);
     Optional<Durable> stored = beforeKafkaCommit(first);
     if (stored.isEmpty()) {
@@ -161,15 +167,13 @@ final class SecondRuns {
                 choice.kind() == Choice.Kind.OPAQUE
                     && !usual.retry().choicesBeyond(usual.first()).contains(choice))
         .limit(MOST_TURNS)
-        .filter(
-            choice ->
-                waysOn(route.against(choice)).stream()
-                    .limit(1)
-                    .anyMatch(
-                        other ->
-                            History.counts(other.first().events(), 1).containsKey(divergence.call())
-                                && other.divergences().isEmpty()))
+        .filter(choice -> repeatsSend(divergence.call(), route.against(choice)))
         .map(Choice::site)
         .findFirst();
+  }
+
+  private boolean repeatsSend(Step send, BranchChoices route) {
+    return runner.expect(route).counts().containsKey(send)
+        && waysOn(route).stream().limit(1).allMatch(usual -> usual.divergences().isEmpty());
   }
 }

@@ -26,6 +26,7 @@ public final class CallMeanings {
   private final Set<Place> untracedKeys = new LinkedHashSet<>();
   private final Set<Site> partlyChanged = new LinkedHashSet<>();
   private final Map<Place, UncheckedInsert> uncheckedInserts = new HashMap<>();
+  private final Set<Site> lostIds = new HashSet<>();
   private final Set<Place> unplaced = new HashSet<>();
   private final Set<Site> managed = new HashSet<>();
   private final Set<Place> lazy = new HashSet<>();
@@ -102,6 +103,15 @@ public final class CallMeanings {
   /** Returns whether a retry may find the next rows of the query at this place. */
   public boolean hasRowsLeft(Site query) {
     return partlyChanged.contains(query);
+  }
+
+  /** Says that {@code save} gives an id to a new entity whose ids are generated. */
+  public void losesId(Place save) {
+    lostIds.add(save.site());
+  }
+
+  public boolean hasLostId(Site save) {
+    return lostIds.contains(save);
   }
 
   public void insertsUnchecked(Place place, UncheckedInsert insert) {

@@ -26,6 +26,8 @@ final class Outlines {
   static boolean fits(Outline outline, List<Val> operands, Machine machine) {
     if (outline.always()) {
       return true;
+    } else if (machine.scenario.notesOutputs() && (outline.changes() || outline.creates())) {
+      return false;
     }
     for (Val operand : operands) {
       if (!isPlain(operand, outline, machine)) {

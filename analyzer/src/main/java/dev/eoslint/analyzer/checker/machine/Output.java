@@ -28,7 +28,7 @@ public record Output(Step send, Map<String, Object> constants, Set<Ingredient> i
 
   /** Notes a send in a run that a redelivery may be compared with. */
   static void note(Step send, List<Val> arguments, Machine machine) {
-    if (!machine.scenario.faults().isEmpty() || !machine.scenario.input().equals(Input.SINGLE)) {
+    if (!machine.scenario.notesOutputs()) {
       return;
     }
     Map<String, Object> constants = new HashMap<>();

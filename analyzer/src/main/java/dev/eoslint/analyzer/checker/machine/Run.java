@@ -179,6 +179,11 @@ public final class Run {
     return snapshots;
   }
 
+  /** Returns what is durable at its end. */
+  public Durable state() {
+    return snapshots.get(snapshots.size() - 1).state();
+  }
+
   /** Returns whether faults and redeliveries would meet the same as in {@code other}. */
   public boolean isLike(Run other) {
     return events.equals(other.events)
@@ -238,7 +243,7 @@ public final class Run {
     return sightings;
   }
 
-  /** Returns its sends, whether or not they have committed. A run with a fault keeps none. */
+  /** Returns its sends, whether or not they have committed. Only some scenarios keep them. */
   public List<Output> outputs() {
     return outputs;
   }

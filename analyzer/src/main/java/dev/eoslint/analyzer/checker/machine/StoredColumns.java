@@ -132,6 +132,29 @@ public final class StoredColumns {
             });
   }
 
+  /**
+   * Returns whether the same columns of a record are set in both states, and to the same constants.
+   */
+  public static boolean agree(Durable one, Durable other, int record) {
+    return constantsOf(one, record).equals(constantsOf(other, record));
+  }
+
+  private static Map<List<String>, Optional<Val>> constantsOf(Durable state, int record) {
+    Map<List<String>, Optional<Val>> constants = new HashMap<>();
+    state
+        .rows()
+        .forEach(
+            (key, row) ->
+                row.columns()
+                    .forEach(
+                        (name, value) -> {
+                          if (key.record() == record && value instanceof Cell cell) {
+                            constants.put(List.of(key.store(), name), cell.constant);
+                          }
+                        }));
+    return constants;
+  }
+
   private static Durable.Key keyOf(String store, int record) {
     return new Durable.Key(store + SUFFIX, record);
   }

@@ -138,6 +138,11 @@ record Branches(Session session) {
   }
 
   private static boolean isQuiet(Summary arm) {
-    return arm.steps == 0 && arm.jumps.isEmpty() && !arm.raises && !arm.active && !arm.mutates;
+    return arm.steps == 0
+        && arm.jumps.isEmpty()
+        && !arm.raises
+        && !arm.active
+        && !arm.mutates
+        && !arm.recurses;
   }
 }

@@ -47,6 +47,9 @@ final class Summaries {
     boolean mutates;
     boolean writesField;
 
+    /** Whether it calls a routine that is still being lowered, and whose steps are not counted. */
+    boolean recurses;
+
     /** The labels outside of it that it jumps to. */
     final Set<String> jumps = new HashSet<>();
 
@@ -58,6 +61,7 @@ final class Summaries {
       holdsPollLoop |= other.holdsPollLoop;
       replays |= other.replays;
       mutates |= other.mutates;
+      recurses |= other.recurses;
       writesField |= other.writesField;
     }
   }
@@ -112,7 +116,10 @@ final class Summaries {
     summary.size++;
     OpTrees.of(op).forEach(part -> add(part, summary));
     boolean wrote = summary.writesField;
-    OpTrees.routines(op).forEach(routine -> summary.addCalled(of(routine)));
+    for (Routine routine : OpTrees.routines(op)) {
+      summary.addCalled(of(routine));
+      summary.recurses |= !finished.containsKey(routine);
+    }
     if (op instanceof Op.New) {
       // A constructor fills an object that nobody else has yet.
       summary.writesField = wrote;

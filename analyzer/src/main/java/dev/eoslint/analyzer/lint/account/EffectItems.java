@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.model.EntityChange;
 import dev.eoslint.analyzer.model.EvidentFacts;
 import dev.eoslint.analyzer.model.EvidentTransaction;
 import dev.eoslint.analyzer.model.Grounds;
+import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.PassGrounds;
 import dev.eoslint.analyzer.model.SenderEffect;
@@ -97,7 +98,13 @@ final class EffectItems {
             .min(Comparator.comparing(EntityChange::repeatable));
     if (!effects.isEmpty()) {
       List<CheckedItem> items =
-          effects.stream().flatMap(calls::of).map(findings::unlessWorkIsSkipped).toList();
+          effects.stream()
+              .flatMap(
+                  effect ->
+                      calls
+                          .of(effect)
+                          .map(item -> findings.unlessWorkIsSkipped(item, checksOf(effect))))
+              .toList();
       // A guard of the other effects, or the doubt about a save, covers dirty checking too.
       boolean covered =
           items.isEmpty()
@@ -108,7 +115,7 @@ final class EffectItems {
           items.stream(),
           change.filter(each -> !covered && !each.repeatable()).map(CallItems::ofChange).stream());
     } else if (change.isPresent()) {
-      return Stream.of(findings.unlessWorkIsSkipped(CallItems.ofChange(change.get())));
+      return Stream.of(findings.unlessWorkIsSkipped(CallItems.ofChange(change.get()), List.of()));
     }
     return unread.areIn(begin)
             || StreamsItems.topologiesUnder(begin, application).anyMatch(unread::areIn)
@@ -118,6 +125,13 @@ final class EffectItems {
                 begin,
                 PassGrounds.OfCall.NO_EFFECT,
                 "This transaction changes no other system than Kafka."));
+  }
+
+  private static List<Site> checksOf(Effect effect) {
+    return effect.evidence().stream()
+        .filter(each -> each.accepted() && each.kind() == IdempotencyEvidence.Kind.DUPLICATE_CHECK)
+        .map(IdempotencyEvidence::site)
+        .toList();
   }
 
   /** Returns an item for each write after which a retry may go another way. */

@@ -99,16 +99,20 @@ final class MainFindings {
   }
 
   /**
-   * Returns an item as it is, unless it has passed and a finding names its call as part of a
-   * duplicate check that skips unfinished work. It then shares the outcome of that finding.
+   * Returns an item as it is, unless it has passed and a finding names its call or one of its
+   * {@code checks} as part of a duplicate check that skips unfinished work. It then shares the
+   * outcome of that finding.
    */
-  CheckedItem unlessWorkIsSkipped(CheckedItem item) {
+  CheckedItem unlessWorkIsSkipped(CheckedItem item, List<Site> checks) {
     if (item.outcome() != CheckedItem.Outcome.PASSED) {
       return item;
     }
     List<Finding> about =
         ofSkippedWork.stream()
-            .filter(finding -> placesOf(finding).anyMatch(item.site()::equals))
+            .filter(
+                finding ->
+                    placesOf(finding)
+                        .anyMatch(place -> place.equals(item.site()) || checks.contains(place)))
             .toList();
     List<Finding> failing = about.stream().filter(MainFindings::fails).toList();
     return failing.isEmpty()

@@ -124,6 +124,7 @@ public record Effects(FlowCode code, Search search, FlowFacts flows) {
             .of(event)
             .and(blocksRetry(guarded, event, flow))
             .and(needsRow(guarded))
+            .and(lostId(guarded))
             .and(races(guarded, event))
             .and(readOnly(guarded, event));
     flow.affects(guarded, found.and(new GuardAssumptions(code, guarded, event).given(found)));
@@ -155,6 +156,17 @@ public record Effects(FlowCode code, Search search, FlowFacts flows) {
             "'%s' joins a transaction that has already committed, so the change may never be stored."
                 .formatted(effect.call()),
             "Write before the commit, or in a method with Propagation.REQUIRES_NEW.")
+        : Grounds.NONE;
+  }
+
+  private Grounds lostId(Effect effect) {
+    return code.trace().meanings().hasLostId(effect.site())
+        ? Grounds.open(
+            Doubt.LOSS,
+            effect.site(),
+            "From Hibernate 6.6, '%s' always throws for a new entity whose generated id is set."
+                .formatted(effect.call()),
+            "Remove @GeneratedValue from the id.")
         : Grounds.NONE;
   }
 

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.checker.program.Container;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.checker.program.Step.Binding;
 import dev.eoslint.analyzer.checker.program.Step.Completion;
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteJudge;
 import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.facts.Operation;
 import dev.eoslint.analyzer.model.Effect;
@@ -192,7 +193,10 @@ public final class Search {
             .noneMatch(each -> each.cause() == Violation.Cause.REDELIVERED && !defeatsGuard(each));
   }
 
-  /** Returns whether a retry throws because it repeats an insert. */
+  /**
+   * Returns whether a retry throws at an insert that nothing seems to guard, which has its own
+   * finding.
+   */
   public boolean failsOnUniqueKey(Violation violation) {
     return violation.cause() == Violation.Cause.RETRY_THROWS
         && reachedAt(violation.site())
@@ -200,7 +204,10 @@ public final class Search {
                 step ->
                     step.action() instanceof Step.Access access
                         && access.write() != null
-                        && access.write().change() == Step.Change.INSERT_UNIQUE);
+                        && access.write().change() == Step.Change.INSERT_UNIQUE)
+        && code.effectAt(violation.site())
+            .filter(insert -> WriteJudge.runsAgain(insert.site(), insert.evidence()))
+            .isPresent();
   }
 
   /** Returns the name of the call at {@code site}, for people. */

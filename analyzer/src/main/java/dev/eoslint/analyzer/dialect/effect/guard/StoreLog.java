@@ -115,6 +115,11 @@ public final class StoreLog implements CallObserver {
             });
   }
 
+  /** Says that {@code save} gives an id to a new entity whose ids are generated. */
+  public static void losesId(Invocation save) {
+    tell(CallMeanings::losesId, save);
+  }
+
   static void insertsUnchecked(CallMeanings.UncheckedInsert how, Invocation insert) {
     tell((meanings, place) -> meanings.insertsUnchecked(place, how), insert);
   }

@@ -285,6 +285,9 @@ public final class EntityWrites implements ThirdPartySemantics {
           && written.otherKey() == SecondRun.OtherKey.UNSEEN) {
         StoreLog.assumesKey(invocation);
       }
+      if (written.isGivenLostIdentifier()) {
+        StoreLog.losesId(invocation);
+      }
       if (written.hasUntracedKey()) {
         StoreLog.doubtsKey(invocation);
       }

@@ -325,8 +325,17 @@ final class WrittenEntity {
         && !Checks.among(value.sources(), invocation.state()).isEmpty();
   }
 
+  /** Returns whether the code has set an id that Hibernate will not take. */
+  boolean isGivenLostIdentifier() {
+    return (instances.isEmpty() || !identifiers().allMatch(WrittenEntity::isUnset))
+        && losesIdentifier();
+  }
+
   private WriteDescription underGeneratedIdentifier() {
-    if (persists || isNew() || identifier().changesOnRetry()) {
+    if (persists
+        || isNew()
+        || identifier().changesOnRetry()
+        || (losesIdentifier() && !isGivenLostIdentifier())) {
       return adds("inserts a second row because '%s' has a generated id".formatted(name()));
     }
     if (losesIdentifier()) {
