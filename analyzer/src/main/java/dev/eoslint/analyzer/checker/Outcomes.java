@@ -142,14 +142,11 @@ final class Outcomes {
    * already.
    */
   private boolean savesWhatIsStored(Step step, int record, Run restart) {
+    Durable due = runner.run(scenario.withoutFaults()).state();
     return step.action() instanceof Step.Access save
         && save.write() == null
-        && save.relational()
-        && save.repetition() == Step.Repetition.ABSORBED
-        && StoredColumns.agree(
-            restart.state(),
-            runner.run(scenario.withoutFaults()).state(),
-            Integer.numberOfTrailingZeros(record));
+        && due.rows().values().stream().anyMatch(row -> row.write().equals(step.site()))
+        && StoredColumns.agree(restart.state(), due, Integer.numberOfTrailingZeros(record));
   }
 
   private boolean isMalformed(int record) {

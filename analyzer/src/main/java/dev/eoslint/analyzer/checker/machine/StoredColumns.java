@@ -155,7 +155,7 @@ public final class StoredColumns {
     return constants;
   }
 
-  private static Durable.Key keyOf(String store, int record) {
+  static Durable.Key keyOf(String store, int record) {
     return new Durable.Key(store + SUFFIX, record);
   }
 }

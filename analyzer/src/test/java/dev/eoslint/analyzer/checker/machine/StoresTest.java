@@ -29,7 +29,8 @@ final class StoresTest {
   @Test
   void aCallThatThrowsMayOrMayNotHaveWritten() {
     assertThat(rowsAfter(Fault.Kind.THROWS)).isEmpty();
-    assertThat(rowsAfter(Fault.Kind.THROWS_AFTER_EFFECT)).containsOnlyKeys(ROW);
+    assertThat(rowsAfter(Fault.Kind.THROWS_AFTER_EFFECT))
+        .containsOnlyKeys(ROW, StoredColumns.keyOf(ROW.store(), ROW.record()));
   }
 
   @Test

@@ -122,7 +122,7 @@ class DatabaseEffectsTest {
       strings = {
         "Payment p = payments.findByReference(record.key()).orElse(new Payment());"
             + " payments.save(p);",
-        "Payment p = new Payment(); p.setId(Long.valueOf(record.key())); payments.save(p);",
+        "Payment p = new Payment(); p.setId(Long.valueOf(record.key())); payments.save(p); } void create(Payment p) { payments.save(p);",
         "payments.save(mapper.toPayment(record.value()));"
       })
   void leavesOpenWhetherOtherEntitiesAreNew(String body) throws IOException {

@@ -98,6 +98,8 @@ class StoreRetriesTest {
         "fares.saveAll(trips.stream().map(mapper::fresh).toList());",
         "fares.save(Fare.builder().entry(id).build());",
         "em.merge(Leg.builder().by(id).name(id).build());",
+        "em.merge(Leg.builder().id(n).name(id).build());",
+        "Optional.ofNullable(em.find(Fare.class, n)).orElseGet(() -> fares.save(fare(id)));",
         "em.merge(Stop.builder().withName(id).build());",
         "em.merge(Stop.maker().name(id).build());",
         "em.merge(new Ticket());",
@@ -139,7 +141,7 @@ class StoreRetriesTest {
       strings = {
         "fares.save(mapper.stored(stored));",
         "fares.save(mapper.keyed(trip));",
-        "em.merge(Leg.builder().id(n).name(id).build());",
+        "em.merge(Leg.builder().id(em.find(Leg.class, n).id).name(id).build());",
         "Ticket t = new Ticket(); t.setId(id); em.merge(t);",
         "em.merge(new Unique(id));",
         "em.merge(new Pair(id, Instant.ofEpochMilli(record.timestamp())));",
@@ -149,7 +151,7 @@ class StoreRetriesTest {
         "fares.save(fares.findByTripId(id).orElseGet(() -> fare(id)));",
         "Optional.of(id).filter(i -> !fares.existsByTripId(i)).ifPresent(i ->"
             + " fares.save(fare(i)));",
-        "Optional.ofNullable(em.find(Fare.class, n)).orElseGet(() -> fares.save(fare(id)));",
+        "Optional.ofNullable(em.find(Ticket.class, id)).orElseGet(() -> { Ticket t = new Ticket(); t.setId(id); em.persist(t); return t; });",
         "ids.stream().filter(i -> !fares.existsByTripId(i)).forEach(i -> fares.save(fare(i)));",
         "ids.stream().filter(java.util.function.Predicate.not(fares::existsByTripId)).map(this::fare).forEach(fares::save);",
         "fares.saveAll(ids.stream().map(this::fare).filter(f ->"

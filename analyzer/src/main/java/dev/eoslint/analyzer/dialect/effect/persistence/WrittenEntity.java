@@ -327,8 +327,15 @@ final class WrittenEntity {
 
   /** Returns whether the code has set an id that Hibernate will not take. */
   boolean isGivenLostIdentifier() {
-    return (instances.isEmpty() || !identifiers().allMatch(WrittenEntity::isUnset))
-        && losesIdentifier();
+    boolean random =
+        isCreatedHere()
+            && !isSavedBefore()
+            && mapping.prePersist().isEmpty()
+            && identifier().changesOnRetry()
+            && hasStandardGenerator();
+    return random
+        || ((instances.isEmpty() || !identifiers().allMatch(WrittenEntity::isUnset))
+            && losesIdentifier());
   }
 
   private WriteDescription underGeneratedIdentifier() {
