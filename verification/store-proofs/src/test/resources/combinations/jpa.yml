@@ -77,9 +77,9 @@ types:
   Accounts: |
     public interface Accounts extends JpaRepository<Account, String> {
       Optional<Account> findByIdAndStatus(String id, Status status);
-      @Transactional @Modifying @Query("UPDATE Account a SET a.status = :next WHERE a.id = :id AND a.status = :status")
+      @Transactional @Modifying(flushAutomatically = true, clearAutomatically = true) @Query("UPDATE Account a SET a.status = :next WHERE a.id = :id AND a.status = :status")
       int move(String id, Status status, Status next);
-      @Transactional @Modifying @Query("UPDATE Account a SET a.total = a.total - :amount WHERE a.id = :id")
+      @Transactional @Modifying(flushAutomatically = true, clearAutomatically = true) @Query("UPDATE Account a SET a.total = a.total - :amount WHERE a.id = :id")
       int debit(String id, long amount);
     }
   Hold: |

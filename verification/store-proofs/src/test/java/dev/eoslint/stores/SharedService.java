@@ -23,6 +23,7 @@ import java.util.stream.IntStream;
 final class SharedService {
 
   private static final int RETRIES = 3;
+  private static final int NO_CRASH = -1;
 
   /** Matches the values that are new in each run: random UUIDs, ObjectIds and serial numbers. */
   private static final Pattern GENERATED =
@@ -115,14 +116,16 @@ final class SharedService {
       return Harm.NEVER_WORKS;
     }
     reset();
-    assertThat(deliver(listener, /* commits= */ false, 0)).isEqualTo("ABORTED");
+    assertThat(deliver(listener, /* commits= */ false, NO_CRASH)).isEqualTo("ABORTED");
     End retried = finish(listener);
     if (!retried.equals(clean)) {
       return retried.state.equals(clean.state) ? Harm.OTHER_OUTPUT : Harm.OTHER_STATE;
     }
     for (int call = 2; ; call++) {
       reset();
-      if (!deliver(listener, /* commits= */ false, call).equals("CRASHED")) {
+      String first = deliver(listener, /* commits= */ false, call);
+      assertThat(first).as("%s", listener).isIn("ABORTED", "CRASHED");
+      if (first.equals("ABORTED")) {
         return Harm.NONE;
       } else if (!finish(listener).equals(clean)) {
         return Harm.AFTER_CRASH;
@@ -139,7 +142,7 @@ final class SharedService {
   private End finish(Listener listener) throws IOException {
     String output = "";
     for (int attempt = 0; attempt < RETRIES && !output.startsWith("COMMITTED"); attempt++) {
-      output = deliver(listener, /* commits= */ true, 0);
+      output = deliver(listener, /* commits= */ true, NO_CRASH);
     }
     return new End(
         masked(output), store.read().stream().map(SharedService::masked).sorted().toList());
@@ -152,7 +155,7 @@ final class SharedService {
   /**
    * Delivers the record once, and returns the driver's answer.
    *
-   * @param crashAt the call to the store before which the listener crashes; 0 for none
+   * @param crashAt the call to the store before which the listener crashes
    */
   private String deliver(Listener listener, boolean commits, int crashAt) throws IOException {
     commands.write(listener.beanName() + " " + commits + " " + crashAt + "\n");
