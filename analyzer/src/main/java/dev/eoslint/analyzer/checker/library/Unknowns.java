@@ -22,11 +22,14 @@ final class Unknowns {
     } else if (isReactive(call)) {
       return Chains.call(Signals.just(data), call);
     }
+    boolean optional = call.type().startsWith("Optional");
+    if (optional && data.is(Data.NO) && call.method().equals("get")) {
+      return Optionals.call(data, /* present= */ false, call);
+    }
     Val answer = data.is(Data.ANSWER) ? ofAnswer(data, call) : null;
     if (answer != null) {
       return answer;
     }
-    boolean optional = call.type().startsWith("Optional");
     return switch (call.method()) {
       case "isPresent" -> data;
       case "isEmpty" -> optional ? data.not() : null;

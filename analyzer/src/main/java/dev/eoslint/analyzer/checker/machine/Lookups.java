@@ -11,6 +11,7 @@ import dev.eoslint.analyzer.checker.program.WriteDetails;
 import dev.eoslint.analyzer.checker.value.Aggregate;
 import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.Ingredient;
+import dev.eoslint.analyzer.checker.value.Thrown;
 import dev.eoslint.analyzer.checker.value.Val;
 import dev.eoslint.analyzer.checker.value.Val.Rec;
 import dev.eoslint.analyzer.knowledge.names.Guess;
@@ -106,6 +107,9 @@ final class Lookups {
     }
     Data found = answerOf(check, step, key, answer, row);
     if (found.is(Data.NO)) {
+      if (demandsRow(check, step)) {
+        throw new Thrown(Stores.missingRow("EmptyResultDataAccessException"));
+      }
       return found;
     } else if (!check.returned().isEmpty()) {
       return valueOf(check, found, columns);
@@ -136,6 +140,15 @@ final class Lookups {
     }
     sights(call, columns.values().iterator().next().write());
     return columns;
+  }
+
+  /**
+   * Returns whether a query throws if its row is missing, as one for a single column of Spring's
+   * JDBC does.
+   */
+  private static boolean demandsRow(Step.Check check, Step query) {
+    return query.name().endsWith(".queryForMap")
+        || (query.name().endsWith(".queryForObject") && !check.returned().isEmpty());
   }
 
   private void sights(Step call, Site write) {

@@ -127,11 +127,16 @@ final class Stores {
             .isPresent()
         && deletedInDelivery.stream().noneMatch(step::equals)) {
       transaction.ifPresent(open -> open.doomed = true);
-      List<String> types = new ArrayList<>(List.of(exception.get()));
-      types.addAll(Exceptions.lineage("DataAccessException"));
-      throw new Thrown(new Failure(types, Val.NULL));
+      throw new Thrown(missingRow(exception.get()));
     }
     exception.ifPresent(any -> deletedInDelivery.add(step));
+  }
+
+  /** Returns Spring's exception of this name for a row or key that is not there. */
+  static Failure missingRow(String exception) {
+    List<String> types = new ArrayList<>(List.of(exception));
+    types.addAll(Exceptions.lineage("DataAccessException"));
+    return new Failure(types, Val.NULL);
   }
 
   private Val resultOf(Step.Write write, Step step, Val answer, Data operands, Durable state) {

@@ -46,6 +46,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -185,16 +187,23 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
         .map(
             kind ->
                 new Write(
-                    store,
-                    kind,
-                    Optional.empty(),
-                    Optional.empty(),
-                    shape.updatedColumns(),
-                    details))
+                    store, kind, Optional.empty(), Optional.empty(), marks(invocation), details))
         .ifPresentOrElse(
             write -> reporter.writes(write, call, invocation),
             () -> StoreLog.changesAmount(store, details, invocation));
     return count;
+  }
+
+  /** Returns the columns by which an update may mark its record. An amount leaves no such trace. */
+  private Set<String> marks(Invocation invocation) {
+    Optional<String> writtenBack = writtenBack(invocation);
+    return shape.updatedColumns().stream()
+        .filter(
+            column ->
+                IdempotencyNames.isBookkeeping(column)
+                    || !(shape.addsTo(column)
+                        || writtenBack.filter(column::equalsIgnoreCase).isPresent()))
+        .collect(Collectors.toSet());
   }
 
   private WriteDetails details(State state) {
@@ -266,9 +275,9 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
     } else if (keyed || (statement.insert().isPresent() && DuplicateKeys.areCaught(invocation))) {
       return Optional.of(Write.Kind.UNIQUE_ROW);
     }
-    // Changing an amount leaves no trace of the record that changed it.
     boolean onlyAccumulates =
-        repetition == Repetition.ADDS_ANOTHER_EFFECT && shape.updatesOneColumn();
+        (repetition == Repetition.ADDS_ANOTHER_EFFECT && shape.updatesOneColumn())
+            || (!shape.updatedColumns().isEmpty() && marks(invocation).isEmpty());
     return onlyAccumulates ? Optional.empty() : Optional.of(Write.Kind.ROW);
   }
 

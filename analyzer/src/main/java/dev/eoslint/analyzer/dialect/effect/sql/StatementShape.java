@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The outline of an SQL statement, read from its tokens in any dialect. */
 public final class StatementShape {
@@ -94,6 +95,15 @@ public final class StatementShape {
       }
     }
     return columns;
+  }
+
+  /** Returns whether it sets {@code column} to its old value plus or minus something. */
+  public boolean addsTo(String column) {
+    return Stream.of("+", "-")
+        .anyMatch(
+            sign ->
+                Collections.indexOfSubList(unqualified(head()), List.of(column, "=", column, sign))
+                    >= 0);
   }
 
   /** Returns whether an {@code UPDATE} makes its own condition false, so that it matches once. */
