@@ -32,19 +32,13 @@ record Redelivery(Run first, Durable stored, Run retry) {
     if (retry.sightings().isEmpty()) {
       return found;
     }
-    List<Output> lost = committed(first);
     if (retry.shows(Run.Trait.LISTENER_THREW) || (retry.passed() & 1) == 0) {
-      lost.stream()
-          .findFirst()
-          .ifPresent(
-              send ->
-                  found.put(at(Kind.THROWS, send.send()), retry.end() != Run.End.OUT_OF_BUDGET));
+      atFirstSend(Kind.THROWS)
+          .ifPresent(lost -> found.put(lost, retry.end() != Run.End.OUT_OF_BUDGET));
     } else {
-      compareSends(lost, committed(retry), found);
-      if (retry.untriedThrowBeyond(first).isPresent()) {
-        committed(first).stream()
-            .findFirst()
-            .ifPresent(send -> found.put(at(Kind.THROWS, send.send()), false));
+      compareSends(committed(first), committed(retry), found);
+      if (retry.mayThrowWhereNot(first)) {
+        atFirstSend(Kind.THROWS).ifPresent(lost -> found.put(lost, false));
       }
     }
     otherWrites().forEach(write -> found.put(at(Kind.OTHER_WRITE, write), false));
@@ -53,10 +47,12 @@ record Redelivery(Run first, Durable stored, Run retry) {
 
   /** Returns what is at stake on the ways of this retry that were not tried. */
   Optional<Divergence> untried() {
-    return committed(first).stream()
-        .findFirst()
-        .filter(any -> !retry.sightings().isEmpty())
-        .map(send -> at(Kind.SKIPS_SEND, send.send()));
+    return retry.sightings().isEmpty() ? Optional.empty() : atFirstSend(Kind.SKIPS_SEND);
+  }
+
+  /** Returns a divergence at the first send of the first run, which stands for all its output. */
+  private Optional<Divergence> atFirstSend(Kind kind) {
+    return committed(first).stream().findFirst().map(send -> at(kind, send.send()));
   }
 
   private void compareSends(List<Output> lost, List<Output> added, Map<Divergence, Boolean> found) {

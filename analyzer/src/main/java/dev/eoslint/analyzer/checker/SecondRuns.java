@@ -84,9 +84,7 @@ final class SecondRuns {
   /** Returns the retries of a route, the usual one first; none if they meet nothing stored. */
   private List<Redelivery> waysOn(BranchChoices route) {
     Scenario sliced = runner.alone(route.settlingAs(route));
-    if (beforeKafkaCommit(runner.run(sliced))
-        .filter(state -> !runner.run(sliced.after(state)).sightings().isEmpty())
-        .isEmpty()) {
+    if (!retryMeetsStoredState(sliced)) {
       return List.of();
     }
     Scenario alone = sliced.notingOutputs();
@@ -161,17 +159,26 @@ final class SecondRuns {
    */
   private Optional<Site> settingThatAvoids(
       Divergence divergence, BranchChoices route, Redelivery usual) {
+    List<Choice> onStoredState = usual.retry().choicesBeyond(usual.first());
     return usual.retry().choices().stream()
-        .filter(
-            choice ->
-                choice.kind() == Choice.Kind.OPAQUE
-                    && !usual.retry().choicesBeyond(usual.first()).contains(choice))
+        .filter(choice -> choice.kind() == Choice.Kind.OPAQUE && !onStoredState.contains(choice))
         .limit(MOST_TURNS)
         .filter(choice -> repeatsSend(divergence.call(), route.against(choice)))
         .map(Choice::site)
         .findFirst();
   }
 
+  /**
+   * Returns whether a retry reads anything that its first run has written. The search has mostly
+   * made these two runs already, whereas those that note their outputs are new work.
+   */
+  private boolean retryMeetsStoredState(Scenario first) {
+    return beforeKafkaCommit(runner.run(first))
+        .filter(state -> !runner.run(first.after(state)).sightings().isEmpty())
+        .isPresent();
+  }
+
+  /** Returns whether a route makes this send, and its usual retry differs in nothing. */
   private boolean repeatsSend(Step send, BranchChoices route) {
     return runner.expect(route).counts().containsKey(send)
         && waysOn(route).stream().limit(1).allMatch(usual -> usual.divergences().isEmpty());

@@ -52,8 +52,8 @@ final class Decisions {
   }
 
   /** Notes a condition of which both arms have run, so that its throw has ended nothing. */
-  void noteUntriedThrow(Data condition, Site site) {
-    machine.run.untriedThrows.putIfAbsent(Run.Question.of(condition), site);
+  void noteUntriedThrow(Data condition) {
+    machine.run.untriedThrows.add(Run.Question.of(condition));
   }
 
   boolean decide(Val condition, Site site, boolean usualOutcome) {

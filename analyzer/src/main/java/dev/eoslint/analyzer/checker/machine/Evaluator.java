@@ -351,7 +351,7 @@ final class Evaluator {
       Val second = evaluate(choice.otherwise(), at);
       String secondExit = takeExit(condition, at);
       if ("throw".equals(firstExit) != "throw".equals(secondExit)) {
-        machine.decisions.noteUntriedThrow(condition, choice.branch().site());
+        machine.decisions.noteUntriedThrow(condition);
       }
       if (firstExit != null && secondExit != null) {
         at.exit = firstExit.equals("throw") ? secondExit : firstExit;

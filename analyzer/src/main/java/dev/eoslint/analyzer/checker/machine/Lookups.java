@@ -138,7 +138,7 @@ final class Lookups {
     if (columns.isEmpty() || (row != null && !matches(key, row))) {
       return Map.of();
     }
-    sights(call, columns.values().iterator().next().write());
+    noteSighting(call, columns.values().iterator().next().write());
     return columns;
   }
 
@@ -151,7 +151,7 @@ final class Lookups {
         || (query.name().endsWith(".queryForObject") && !check.returned().isEmpty());
   }
 
-  private void sights(Step call, Site write) {
+  private void noteSighting(Step call, Site write) {
     if (machine.scenario.restart()) {
       machine.run.sightings.add(new Run.Sighting(call, write, machine.run.events.size()));
     }
@@ -308,7 +308,7 @@ final class Lookups {
         RunEvent.Detail by = same ? RunEvent.Detail.NONE : RunEvent.Detail.BY_OTHER_RECORD;
         machine.log(
             new RunEvent(RunEvent.Kind.FOUND, step.site(), key.records(), step, by, row.write()));
-        sights(step, row.write());
+        noteSighting(step, row.write());
         return Optional.of(row);
       }
     }

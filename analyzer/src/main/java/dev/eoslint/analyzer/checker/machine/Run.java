@@ -35,7 +35,7 @@ public final class Run {
   final Set<Long> askedInHandlers = new HashSet<>();
   final Set<Long> askedWhenSteady = new HashSet<>();
   final Set<Long> askedOfStaleData = new HashSet<>();
-  final Map<Question, Site> untriedThrows = new LinkedHashMap<>();
+  final Set<Question> untriedThrows = new HashSet<>();
   final List<Sighting> sightings = new ArrayList<>();
   final List<Output> outputs = new ArrayList<>();
   final Set<Ingredient> storedTypes = new HashSet<>();
@@ -231,12 +231,12 @@ public final class Run {
         .toList();
   }
 
-  /** Returns a condition under which it may throw, and that {@code earlier} has not met. */
-  public Optional<Site> untriedThrowBeyond(Run earlier) {
-    return untriedThrows.entrySet().stream()
-        .filter(each -> !earlier.untriedThrows.containsKey(each.getKey()))
-        .map(Map.Entry::getValue)
-        .findFirst();
+  /**
+   * Returns whether it has passed an untried condition that may throw, which {@code earlier} has
+   * not met.
+   */
+  public boolean mayThrowWhereNot(Run earlier) {
+    return !earlier.untriedThrows.containsAll(untriedThrows);
   }
 
   public List<Sighting> sightings() {

@@ -50,7 +50,10 @@ public final class StoreLog implements CallObserver {
         call);
   }
 
-  /** As above, for a call that returns the value of a column or entry. */
+  /**
+   * Says that {@code result} answers {@code check}, and is the value of the column or entry {@code
+   * returned}.
+   */
   public static void checks(Check check, String returned, AbstractValue result, Invocation call) {
     // Nothing is known of an external inbox, so nothing can be said against it.
     if (check.kind() != Check.Kind.UNTRACKED || check.store().domain().isPresent()) {

@@ -31,7 +31,7 @@ public final class SqlClassifier {
     return classify(text, Merging.byText());
   }
 
-  /** As above, with what the schema and the parameters say of the columns that it adds to. */
+  /** Returns what a statement does, given which of its additions only merge by key. */
   public static Statement classify(String text, Merging merging) {
     List<Tokens> statements =
         Tokens.of(Tokenizer.tokens(JsonLiterals.asCalls(text))).split(";").stream()
