@@ -68,6 +68,14 @@ checks:
     seen: held == 0
     fresh: held > 0
     mark: jdbc.update("DELETE FROM holds WHERE id = ?", event.account());
+  pending-counted:
+    before: int pending = jdbc.queryForObject("SELECT count(*) FROM accounts WHERE id = ? AND status = 'PENDING'", Integer.class, event.account());
+    seen: pending == 0
+    fresh: pending > 0
+    mark: jdbc.update("UPDATE accounts SET status = 'APPROVED' WHERE id = ?", event.account());
+  hold-mapped:
+    demand: jdbc.queryForObject("SELECT * FROM holds WHERE id = ?", (row, number) -> row.getString(1), event.account());
+    mark: jdbc.update("DELETE FROM holds WHERE id = ?", event.account());
 
 writes:
   set: jdbc.update("UPDATE accounts SET label = ? WHERE id = ?", event.eventId(), event.account());

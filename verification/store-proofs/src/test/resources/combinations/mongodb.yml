@@ -142,6 +142,10 @@ checks:
   hold-demanded:
     demand: Hold hold = holds.findById(event.account()).orElseThrow(Refusal::new);
     mark: holds.delete(hold);
+  hold-in-collection:
+    seen: '!mongo.exists(Query.query(Criteria.where("_id").is(event.account())), "hold")'
+    fresh: mongo.exists(Query.query(Criteria.where("_id").is(event.account())), Hold.class)
+    mark: holds.deleteById(event.account());
 
 writes:
   set: mongo.updateFirst(Query.query(Criteria.where("_id").is(event.account())), new Update().set("label", event.eventId()), Account.class);

@@ -2,6 +2,10 @@ package dev.eoslint.analyzer.checker;
 
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.model.Site;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * A way in which the retry of a record differs from its first run, because of what that has stored.
@@ -11,6 +15,29 @@ import dev.eoslint.analyzer.model.Site;
  * @param mark the write of the first run that it meets
  */
 public record Divergence(Kind kind, Step call, Step check, Site mark) {
+
+  /**
+   * Returns a divergence for paths that were not tried, if these calls send, and write a store that
+   * they ask.
+   */
+  static Optional<Divergence> conceivableAmong(Set<Step> calls) {
+    Map<String, Step> checks = new HashMap<>();
+    for (Step call : calls) {
+      if (call.action() instanceof Step.Access access) {
+        if (access.check() != null) {
+          checks.putIfAbsent(access.check().store(), call);
+        }
+        Step check = access.write() == null ? null : checks.get(access.write().store());
+        if (check != null) {
+          return calls.stream()
+              .filter(send -> send.action() instanceof Step.Send)
+              .findFirst()
+              .map(send -> new Divergence(Kind.SKIPS_SEND, send, check, call.site()));
+        }
+      }
+    }
+    return Optional.empty();
+  }
 
   /** Returns whether the call adds to or deletes from the store that the check has asked. */
   public boolean changesMarkedStore() {

@@ -80,8 +80,7 @@ final class Judge {
                 each.cause() == Cause.INVERTED_CHECK
                     && routes.stream()
                         .anyMatch(route -> guards.skipsWorkAfter(each.site(), route)));
-    SecondRuns retried =
-        new SecondRuns(runner, runner.isTransactional() && !runner.isSpent() ? routes : List.of());
+    SecondRuns retried = new SecondRuns(runner, routes, reached);
     retried.violations().forEach(this::addUnlessKnown);
     return new Result(
         List.copyOf(violations.values()),

@@ -43,6 +43,11 @@ enum Likeness {
       return first.send().equals(again.send()) || select(again, Likeness::isStored).isEmpty()
           ? DIFFERENT
           : UNKNOWN;
+    } else if (first.send().equals(again.send()) && tellsOtherAnswer(first, again)) {
+      return again.constants().values().stream().anyMatch(each -> isNewAnswer(each, first))
+              || replacesDataWithConstant(first, again)
+          ? DIFFERENT
+          : UNKNOWN;
     } else if (before.containsAll(after) && !select(again, Likeness::isStored).isEmpty()) {
       // The retry takes from the store what the first run had at hand.
       return SAME;
@@ -63,6 +68,19 @@ enum Likeness {
 
   private static boolean isStored(Ingredient ingredient) {
     return ingredient instanceof Ingredient.Row || ingredient instanceof Ingredient.Column;
+  }
+
+  /**
+   * Returns whether the payload is made of a query's result, and the retry gets another or none.
+   */
+  private static boolean tellsOtherAnswer(Output first, Output again) {
+    return again.ingredients().stream().anyMatch(each -> isNewAnswer(each, first))
+        || (!select(first, Likeness::isStored).isEmpty()
+            && select(again, Likeness::isStored).isEmpty());
+  }
+
+  private static boolean isNewAnswer(Object part, Output first) {
+    return part instanceof Ingredient.Answer answer && !first.ingredients().contains(answer);
   }
 
   private static boolean hasOtherTopic(Output first, Output again) {

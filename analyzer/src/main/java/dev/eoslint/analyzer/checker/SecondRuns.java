@@ -32,10 +32,24 @@ final class SecondRuns {
   private final Map<Step, Divergence> possible = new LinkedHashMap<>();
   private final Set<Run> compared = new HashSet<>();
 
-  /** Compares the two runs on each of these routes. */
-  SecondRuns(ScenarioRunner runner, List<BranchChoices> routes) {
+  /**
+   * Compares the two runs of a transactional pipeline on each route. Once the search has spent its
+   * budget, it only tries the first.
+   *
+   * @param reached the calls that the search has got to
+   */
+  SecondRuns(ScenarioRunner runner, List<BranchChoices> routes, Set<Step> reached) {
     this.runner = runner;
-    routes.forEach(this::compare);
+    if (!runner.isTransactional() || runner.needsMoreCalls()) {
+      return;
+    }
+    if (runner.isSpent()) {
+      routes.stream().limit(1).forEach(this::compare);
+      Divergence.conceivableAmong(reached)
+          .ifPresent(each -> possible.putIfAbsent(each.call(), each));
+    } else {
+      routes.forEach(this::compare);
+    }
   }
 
   /** Returns one violation for each send that a retry is proven to lose or to change. */

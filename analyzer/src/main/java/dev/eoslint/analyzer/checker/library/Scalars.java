@@ -45,6 +45,16 @@ final class Scalars {
               : null;
       case "longValue", "intValue", "booleanValue", "toMillis" ->
           left instanceof Num || left instanceof Literal ? left : null;
+      case "name" ->
+          operands == 1
+                  && receiver instanceof Literal constant
+                  && constant.value() instanceof String
+              ? left
+              : null;
+      case "isEmpty", "isNotEmpty" ->
+          receiver == null && left instanceof Data answer && answer.is(Data.ANSWER)
+              ? (call.method().equals("isEmpty") ? answer.not() : answer)
+              : null;
       case "value" -> left instanceof Num ? left : null;
       case "is2xxSuccessful" -> ofStatus(left, 200, 299);
       case "is4xxClientError" -> ofStatus(left, 400, 499);

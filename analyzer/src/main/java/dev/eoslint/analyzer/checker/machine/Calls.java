@@ -144,6 +144,7 @@ final class Calls {
           ? (Publisher) onNext -> onNext.accept(steps.subscribed(step, call))
           : steps.perform(step, call);
     }
+    machine.missingRows.check(call);
     Val result = modelled(call);
     machine.rounds.noteResult(call, result);
     return result;

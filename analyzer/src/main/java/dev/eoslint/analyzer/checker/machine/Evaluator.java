@@ -282,6 +282,7 @@ final class Evaluator {
     if (known != null) {
       return known == decisive ? left : evaluate(op.right(), at);
     }
+    machine.missingRows.noteUntried((Data) left);
     Val right = evaluate(op.right(), at);
     Boolean second = Decisions.known(right);
     if (second != null || left.equals(right)) {
@@ -303,7 +304,10 @@ final class Evaluator {
     } else if (value instanceof Instance object && test.ofProject()) {
       return Val.of(object.types.stream().map(Exceptions::nameOf).anyMatch(type::equals));
     }
-    return value.equals(Val.NULL) ? Val.FALSE : Data.of("instanceof " + type, value);
+    return value.equals(Val.NULL)
+            || (value instanceof Data row && row.is(Data.NO) && test.ofProject())
+        ? Val.FALSE
+        : Data.of("instanceof " + type, value);
   }
 
   private Val choose(Op.If choice, Activation at) {
@@ -343,6 +347,7 @@ final class Evaluator {
   }
 
   private Val both(Op.If choice, Data condition, Activation at) {
+    machine.missingRows.noteUntried(condition);
     Data outer = perhaps;
     perhaps = condition;
     try {
@@ -415,6 +420,7 @@ final class Evaluator {
     } else if (loop.branch().polls()) {
       return !loop.gathers() || round < MOST_GATHERED_POLLS;
     }
+    machine.missingRows.noteUntried(data);
     List<RunEvent> events = machine.run.events;
     if (round > 0
         && at.searched

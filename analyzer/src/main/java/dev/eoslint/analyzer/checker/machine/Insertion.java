@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.checker.machine;
 
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.checker.value.Val;
+import dev.eoslint.analyzer.knowledge.names.FinderName;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,20 +28,12 @@ public record Insertion(Step call, Map<String, Val> texts) {
     List<Val> asked = operands.stream().flatMap(List::stream).filter(Insertion::isText).toList();
 
     return texts.values().containsAll(asked)
-        || criteriaOf(finder).stream()
+        || FinderName.criteriaOf(finder.name()).stream()
             .flatMap(
                 criterion ->
                     texts.entrySet().stream()
                         .filter(column -> column.getKey().equalsIgnoreCase(criterion)))
             .allMatch(column -> asked.contains(column.getValue()));
-  }
-
-  /** Returns the properties that the name of a finder lists. */
-  static List<String> criteriaOf(Step finder) {
-    String name = finder.name();
-    return name.contains("By")
-        ? List.of(name.substring(name.indexOf("By") + 2).split("And"))
-        : List.of();
   }
 
   private static boolean isText(Val value) {

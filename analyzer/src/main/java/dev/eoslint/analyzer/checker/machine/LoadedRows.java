@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.checker.program.Routine;
 import dev.eoslint.analyzer.checker.program.Slot;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.checker.program.Step.Change;
+import dev.eoslint.analyzer.checker.program.WriteDetails;
 import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.Ingredient;
 import dev.eoslint.analyzer.checker.value.Val;
@@ -166,6 +167,7 @@ final class LoadedRows {
   }
 
   Val column(Data entity, Slot field) {
+    machine.missingRows.use(entity, "NullPointerException");
     String name = field.name();
     Val set = columnsOf(entity).get(name);
     if (set != null) {
@@ -182,7 +184,7 @@ final class LoadedRows {
     Data read =
         Data.of(name, entity).without(Data.STALE).madeOf(new Ingredient.Column(store, name));
     Data column =
-        cell.isPresent()
+        cell.isPresent() || mayBeRenamedStatus(entity, name, store)
             ? read.with(Data.STALE).madeOf(new Ingredient.Calculated(new Ingredient.Row(store)))
             : read;
     if (!field.isTransient()) {
@@ -192,6 +194,22 @@ final class LoadedRows {
     return entity.is(Data.YES) && row != null && (row.fields() & Data.fieldOf(name)) != 0
         ? column.withFields(Data.fieldOf(name)).with(Data.COPY)
         : column;
+  }
+
+  /**
+   * Returns whether a field is a status, and a statement has set one that a mapper may have put
+   * there under another name.
+   */
+  private boolean mayBeRenamedStatus(Data entity, String field, String store) {
+    return entity.is(Data.REWRITTEN)
+        && columnsOf(entity).isEmpty()
+        && isStatus(WriteDetails.columnName(field))
+        && cells.getOrDefault(keyOf(store, entity), Map.of()).keySet().stream()
+            .anyMatch(LoadedRows::isStatus);
+  }
+
+  private static boolean isStatus(String column) {
+    return column.endsWith("status") || column.endsWith("state");
   }
 
   /**
@@ -224,7 +242,7 @@ final class LoadedRows {
 
   /**
    * Answers a getter or {@code equals} on what an earlier delivery has stored, where its class is
-   * not known, as for the values of a Redis hash.
+   * not known, as for the values of a Redis hash or a row in a map.
    */
   Optional<Val> onUntyped(LibraryCall call) {
     Val receiver = call.receiver();
@@ -232,6 +250,15 @@ final class LoadedRows {
       return holds(receiver, call.argument(0)) || holds(call.argument(0), receiver)
           ? Optional.of(Val.TRUE)
           : Optional.empty();
+    } else if (receiver instanceof Data row
+        && row.is(Data.REWRITTEN)
+        && isLoaded(row)
+        && call.method().startsWith("get")
+        && call.argument(0) instanceof Val.Literal key
+        && key.value() instanceof String name) {
+      return StoredColumns.cell(
+              cells.getOrDefault(keyOf(loaded.getOrDefault(row.symbol(), ""), row), Map.of()), name)
+          .flatMap(Cell::constant);
     }
     return receiver instanceof Data entity && isFound(entity) && call.arguments().isEmpty()
         ? columnsOf(entity).entrySet().stream()
@@ -265,6 +292,7 @@ final class LoadedRows {
   }
 
   void setColumn(Data entity, Slot field, Val value) {
+    machine.missingRows.use(entity, "NullPointerException");
     if (field.isTransient()) {
       unsaved.add(field.name());
     }

@@ -102,24 +102,25 @@ final class Lookups {
             found -> check.byState() || mayMean(step, rows, found));
     Map<String, Cell> columns = columnsSeenBy(step, check.store(), key, state);
     machine.loadedRows.load(check.store(), answer, row, columns);
-    if (check.claims()) {
-      return answer.with(isFirstTime(step, row, columns) ? Data.YES : Data.NO);
-    }
-    Data found = answerOf(check, step, key, answer, row);
+    Data found =
+        check.claims()
+            ? answer.with(isFirstTime(step, row, columns) ? Data.YES : Data.NO)
+            : selected(check, key, answerOf(check, step, key, answer, row), columns);
     if (found.is(Data.NO)) {
-      if (demandsRow(check, step)) {
+      if (check.selection().demandsRow()) {
         throw new Thrown(Stores.missingRow("EmptyResultDataAccessException"));
       }
+      return machine.missingRows.missed(check.store(), found);
+    } else if (check.claims()) {
       return found;
     } else if (!check.returned().isEmpty()) {
       return valueOf(check, found, columns);
+    } else if (found.is(Data.YES) && check.scalar()) {
+      found = found.madeOf(new Ingredient.Answer(check.store(), true));
     }
-    return byStatus(check, step, key, rows, columns)
-        .map(matches -> answer.with(matches ? Data.YES | Data.REWRITTEN : Data.NO))
-        .orElse(
-            columns.isEmpty()
-                ? found
-                : found.with(mayFindOthers(check, row, columns) ? Data.STALE : Data.REWRITTEN));
+    return columns.isEmpty()
+        ? found
+        : found.with(mayFindOthers(check, row, columns) ? Data.STALE : Data.REWRITTEN);
   }
 
   /**
@@ -140,15 +141,6 @@ final class Lookups {
     }
     noteSighting(call, columns.values().iterator().next().write());
     return columns;
-  }
-
-  /**
-   * Returns whether a query throws if its row is missing, as one for a single column of Spring's
-   * JDBC does.
-   */
-  private static boolean demandsRow(Step.Check check, Step query) {
-    return query.name().endsWith(".queryForMap")
-        || (query.name().endsWith(".queryForObject") && !check.returned().isEmpty());
   }
 
   private void noteSighting(Step call, Site write) {
@@ -187,26 +179,26 @@ final class Lookups {
   }
 
   /**
-   * Returns whether the record's row meets a finder such as {@code findByIdAndStatus}, if a
-   * constant has been stored in that column. Only a row that was loaded and changed can cease to
-   * meet it.
+   * Corrects the answer of a query such as {@code findByIdAndStatus} by the columns that have been
+   * stored.
    */
-  private Optional<Boolean> byStatus(
-      Step.Check check, Step finder, Data key, List<List<Val>> rows, Map<String, Cell> columns) {
-    List<Val> asked =
-        rows.stream().flatMap(List::stream).filter(Val.Literal.class::isInstance).toList();
-    if (!check.byState() || asked.size() != 1 || key.fields() == 0 || isRelay()) {
-      return Optional.empty();
+  private Data selected(Step.Check check, Data key, Data answer, Map<String, Cell> columns) {
+    if (columns.isEmpty() || answer.is(Data.NO) || key.fields() == 0 || isRelay()) {
+      return answer;
     }
-    for (String criterion : Insertion.criteriaOf(finder)) {
-      Optional<Val> stored = StoredColumns.cell(columns, criterion).flatMap(Cell::constant);
-      if (stored.isPresent()
-          && (asked.contains(stored.get())
-              || check.marks().stream().anyMatch(criterion::equalsIgnoreCase))) {
-        return Optional.of(asked.contains(stored.get()));
+    Data open = answer.without(Data.YES | Data.CHANGED);
+    return switch (RowMatch.of(check.selection(), columns)) {
+      case MATCHES -> open.with(Data.YES);
+      case NO_LONGER -> open.with(Data.NO);
+      case AS_BEFORE -> answer;
+      case UNKNOWN -> {
+        Data stale = answer.without(Data.YES).with(Data.STALE);
+        if (check.selection().demandsRow()) {
+          machine.decisions.noteUntriedThrow(stale);
+        }
+        yield stale;
       }
-    }
-    return Optional.empty();
+    };
   }
 
   /**

@@ -119,6 +119,8 @@ final class Operators {
       return Val.FALSE;
     } else if (left instanceof Data answer && answer.is(Data.ANSWER) && !(right instanceof Data)) {
       return ofAnswer(operator, answer, right);
+    } else if (left instanceof Num number && right instanceof Data none && none.is(Data.NO)) {
+      return ordered(operator, Long.signum(number.value()));
     } else if (right instanceof Data && !(left instanceof Data) && operator.equals("==")) {
       return compare(operator, right, left, site);
     } else if (left instanceof Data a
@@ -178,6 +180,8 @@ final class Operators {
       Val ifNo = ordered(operator, Long.compare(0, number.value()));
       if (!ifNo.equals(ordered(operator, Long.compare(1, number.value())))) {
         return ifNo.equals(Val.TRUE) ? answer.not() : answer;
+      } else if (answer.is(Data.NO)) {
+        return ifNo;
       }
     }
     return Data.of(operator, answer, other);

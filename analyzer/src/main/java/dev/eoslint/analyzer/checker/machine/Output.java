@@ -18,8 +18,8 @@ import java.util.Set;
 /**
  * What a simulated run has given to one send.
  *
- * @param constants the literals and classes that are seen in its last argument, by the fields that
- *     lead to them
+ * @param constants the literals, classes and decided answers that are seen in its last argument, by
+ *     the fields that lead to them
  * @param ingredients the leaves of all that has flowed into it
  */
 public record Output(Step send, Map<String, Object> constants, Set<Ingredient> ingredients) {
@@ -60,6 +60,10 @@ public record Output(Step send, Map<String, Object> constants, Set<Ingredient> i
     } else if ((value instanceof Val.Literal && !value.equals(Val.NULL))
         || (value instanceof Val.Num number && number.origin() == Val.Origin.CONSTANT)) {
       found.put(path, value);
+    } else if (value instanceof Data answer
+        && answer.is(Data.ANSWER)
+        && answer.madeOf() instanceof Ingredient.Answer decided) {
+      found.put(path, decided);
     }
   }
 

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.checker.machine;
 import dev.eoslint.analyzer.checker.machine.Durable.Row;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.checker.program.WriteDetails;
+import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.Val;
 import dev.eoslint.analyzer.model.Site;
 import java.util.Comparator;
@@ -32,22 +33,34 @@ public final class StoredColumns {
    * A column that {@code write} has set.
    *
    * @param constant its value, if that is one
+   * @param filled whether its value is a time or a random one, and so not {@code null}
+   * @param overwrites whether the write has changed a row that was there
    */
-  record Cell(Optional<Val> constant, Site write) implements Val {}
+  record Cell(Optional<Val> constant, boolean filled, boolean overwrites, Site write)
+      implements Val {}
 
   /** Returns the change that a write makes with its details and these fields of an entity. */
   static UnaryOperator<Durable> writing(
-      Step.Write write, Site site, int record, Map<String, Val> fields) {
+      Step.Write write, Site site, int record, Map<String, Val> fields, boolean overwrites) {
     Map<String, Val> set = new HashMap<>();
     fields.forEach(
         (name, value) ->
             set.put(
                 WriteDetails.columnName(name),
-                new Cell(Optional.of(value).filter(Val.Literal.class::isInstance), site)));
+                new Cell(
+                    Optional.of(value).filter(Val.Literal.class::isInstance),
+                    value instanceof Data data
+                        && data.is(Data.LOAD | Data.RANDOM)
+                        && !data.is(Data.PERHAPS),
+                    overwrites,
+                    site)));
     write
         .details()
         .columns()
-        .forEach((name, value) -> set.put(name, new Cell(value.map(StoredColumns::literal), site)));
+        .forEach(
+            (name, value) ->
+                set.put(
+                    name, new Cell(value.map(StoredColumns::literal), false, overwrites, site)));
     boolean replacesAll =
         set.containsKey(WriteDetails.ANY_COLUMN) || write.change() == Step.Change.DELETE;
     Durable.Key key = keyOf(write.store(), record);
@@ -60,7 +73,7 @@ public final class StoredColumns {
     };
   }
 
-  private static Val literal(String text) {
+  static Val literal(String text) {
     return text.equals("true") || text.equals("false")
         ? Val.of(text.equals("true"))
         : new Val.Literal(text);

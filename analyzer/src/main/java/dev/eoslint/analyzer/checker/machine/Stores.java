@@ -74,6 +74,9 @@ final class Stores {
     machine.run.operands.put(
         List.of(step, records), all.symbol() + machine.heap.changesFor(records));
     machine.mayThrow(Fault.Kind.THROWS, step, records, access.failures());
+    if (access.relational() && (call.method().equals("delete") || call.method().equals("remove"))) {
+      machine.missingRows.use(call.argument(0), "IllegalArgumentException");
+    }
     if (access.returnsStatus()
         && machine.strikes(new Fault(Fault.Kind.ERROR_STATUS, step, records, ""))) {
       machine.log(RunEvent.Kind.FAILED, step, records, RunEvent.Detail.QUIETLY);
@@ -171,13 +174,19 @@ final class Stores {
     }
     for (Rec record : machine.scenario.input().among(operands.records())) {
       if (write != null && !machine.lookups.isOfCopy(operands)) {
+        machine.missingRows.noteWrite(write.store());
+        boolean overwrites =
+            write.bySetter()
+                || write.change() == Change.UPDATE
+                || write.change() == Change.AMOUNT
+                || machine.loadedRows.isAmong(rows);
         Map<String, Val> columns = columnsOf(write, record, rows);
         if (write.change() != Change.AMOUNT) {
           changes.add(rowOf(write, step, record, operands, columns, seenBy(transaction)));
         }
         changes.add(
             StoredColumns.writing(
-                write, step.site(), record.index(), assignedBy(write, columns, rows)));
+                write, step.site(), record.index(), assignedBy(write, columns, rows), overwrites));
       }
     }
     for (List<Val> row : rows) {

@@ -205,7 +205,8 @@ public record Step(Site site, List<CallStep> path, String name, boolean lazy, Ac
       String column,
       boolean guards,
       Set<String> marks,
-      String returned) {
+      String returned,
+      Selection selection) {
     public Check(
         String store,
         boolean claims,
@@ -213,7 +214,7 @@ public record Step(Site site, List<CallStep> path, String name, boolean lazy, Ac
         boolean scalar,
         String column,
         boolean guards) {
-      this(store, claims, byState, scalar, column, guards, Set.of(), "");
+      this(store, claims, byState, scalar, column, guards, Set.of(), "", Selection.UNKNOWN);
     }
 
     /** Returns whether the table or key space is known, and not only the kind of system. */

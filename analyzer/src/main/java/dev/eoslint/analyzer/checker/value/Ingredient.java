@@ -29,6 +29,9 @@ public interface Ingredient {
   /** A row that a lookup has loaded. */
   record Row(String store) implements Ingredient {}
 
+  /** The answer of a check, where the writes for the record have decided it. */
+  record Answer(String store, boolean positive) implements Ingredient {}
+
   /** A column with the value that it had before the record's first delivery. */
   record Column(String store, String name) implements Ingredient {}
 

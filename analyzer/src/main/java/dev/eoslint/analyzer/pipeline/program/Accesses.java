@@ -100,7 +100,8 @@ public final class Accesses {
         effect
             .map(known -> known.kind().domain() == FailureDomain.RELATIONAL_DATABASE)
             .orElse(store.startsWith(FailureDomain.RELATIONAL_DATABASE.name()));
-    if (effect.filter(Accesses::expectsViolation).isPresent()
+    if ((effect.filter(Accesses::expectsViolation).isPresent()
+            || (write.isPresent() && meanings.uncheckedInsertAt(place).isPresent()))
         && write
             .filter(known -> known.change() == Change.UPDATE || known.change() == Change.AMOUNT)
             .isEmpty()) {
@@ -157,7 +158,8 @@ public final class Accesses {
                             known.column(),
                             known.guards(),
                             known.marks(),
-                            known.returned()))
+                            known.returned(),
+                            known.selection()))
                 .orElse(null),
             write.orElse(null));
     return Optional.of(new CallActions.Meaning(name, access, event));

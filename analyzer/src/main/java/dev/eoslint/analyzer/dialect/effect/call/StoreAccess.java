@@ -165,10 +165,13 @@ public record StoreAccess(
     return outcome.kind().orElse(EffectKind.REMOTE_CALL);
   }
 
-  /** A collection may be named by a class or a string, so only key spaces are told apart. */
+  /**
+   * Returns the key space or the collection of MongoDB. Of other stores, only the kind is known.
+   */
   private Store store() {
     if (kind() != EffectKind.KEY_VALUE_STORE) {
-      return new Store(outcome.kind().map(EffectKind::domain), List.of());
+      return new Store(
+          outcome.kind().map(EffectKind::domain), MongoCollections.namedBy(invocation));
     }
     return Store.of(
         kind().domain(),

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.effect.guard;
 
+import dev.eoslint.analyzer.checker.program.Selection;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.knowledge.names.Words;
@@ -26,7 +27,8 @@ public record Check(
     Kind kind,
     Optional<String> column,
     Optional<String> constant,
-    String condition) {
+    String condition,
+    Selection selection) {
 
   /** How the result of a second attempt comes to differ from the first. */
   public enum Kind {
@@ -51,7 +53,8 @@ public record Check(
         kind,
         Optional.empty(),
         Optional.empty(),
-        "");
+        "",
+        Selection.UNKNOWN);
   }
 
   /** Returns the lookup that selects its rows by {@code condition}. */
@@ -65,17 +68,31 @@ public record Check(
         byState ? Kind.STATE_LOOKUP : Kind.LOOKUP,
         Optional.empty(),
         Optional.empty(),
-        byState ? condition : "");
+        byState ? condition : "",
+        Selection.UNKNOWN);
+  }
+
+  public Check selecting(Selection rows) {
+    return new Check(site, path, call, store, kind, column, constant, condition, rows);
   }
 
   /** Returns the check of one column of the row that this check loaded. */
   public Check ofColumn(String name, Kind columnKind) {
     return new Check(
-        site, path, call, store, columnKind, Optional.of(name), Optional.empty(), condition);
+        site,
+        path,
+        call,
+        store,
+        columnKind,
+        Optional.of(name),
+        Optional.empty(),
+        condition,
+        selection);
   }
 
   public Check comparedWith(String value) {
-    return new Check(site, path, call, store, kind, column, Optional.of(value), condition);
+    return new Check(
+        site, path, call, store, kind, column, Optional.of(value), condition, selection);
   }
 
   /**
@@ -111,6 +128,7 @@ public record Check(
         && column.equals(check.column)
         && constant.equals(check.constant)
         && condition.equals(check.condition)
+        && selection.equals(check.selection)
         && call.equals(check.call)
         && store.equals(check.store);
   }

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.FailureDomain;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A table, collection or key space outside Kafka.
@@ -20,6 +21,10 @@ public record Store(Optional<FailureDomain> domain, List<String> names) {
 
   public static Store unknown() {
     return new Store(Optional.empty(), List.of());
+  }
+
+  public Store alsoNamed(List<String> others) {
+    return new Store(domain, Stream.concat(names.stream(), others.stream()).distinct().toList());
   }
 
   /** Returns whether nothing shows that the two are different stores. */

@@ -167,7 +167,8 @@ public final class StoreLog implements CallObserver {
                         check.column().orElse(""),
                         ledger.guards(check),
                         ledger.marksOf(check),
-                        returned)));
+                        returned,
+                        check.selection())));
   }
 
   private void add(Write write, Invocation call) {

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.effect.persistence;
 
+import dev.eoslint.analyzer.dialect.effect.call.MongoCollections;
 import dev.eoslint.analyzer.dialect.effect.call.StoreClient;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
 import dev.eoslint.analyzer.dialect.effect.guard.Store;
@@ -88,6 +89,7 @@ public final class EntityMappings {
                     .flatMap(name -> symbol.declaration().annotation(name).stream())
                     .flatMap(table -> ConstantTexts.in(table, symbol, "name", "value").stream()))
         .forEach(names::add);
+    entity.flatMap(JavaType::symbol).map(MongoCollections::declaredBy).ifPresent(names::addAll);
     return new Store(domain, List.copyOf(names));
   }
 

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.dialect.effect.persistence;
 import dev.eoslint.analyzer.dialect.effect.call.CallObjects;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
 import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
+import dev.eoslint.analyzer.dialect.effect.call.MongoCollections;
 import dev.eoslint.analyzer.dialect.effect.call.StoreClient;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
 import dev.eoslint.analyzer.dialect.effect.guard.Check;
@@ -227,7 +228,8 @@ public final class EntityWrites implements ThirdPartySemantics {
         !tracked && startsWith(operation, "persist", "insert") && !operation.contains("OrUpdate");
     WrittenEntity written =
         new WrittenEntity(entity, declared, target.client(), persists, mappings, invocation);
-    Store store = target.storeOf(declared.or(written::type));
+    Store store =
+        target.storeOf(declared.or(written::type)).alsoNamed(MongoCollections.namedBy(invocation));
     Optional<WriteDescription> modified =
         loaded
             .saved(entity, store, invocation)
@@ -387,7 +389,12 @@ public final class EntityWrites implements ThirdPartySemantics {
       Invocation invocation) {
     AbstractValue found = new Opaque(resultType, invocation.derivedResult().sources());
     String call = EffectReporter.callOf(invocation);
-    return Checks.resultOf(Check.Kind.LOOKUP, call, target.storeOf(entity), found, invocation);
+    return Checks.resultOf(
+        Check.Kind.LOOKUP,
+        call,
+        target.storeOf(entity).alsoNamed(MongoCollections.namedBy(invocation)),
+        found,
+        invocation);
   }
 
   private Optional<AbstractValue> onRepository(RepositoryType repository, Invocation invocation) {

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.dialect.effect.guard.Checks;
 import dev.eoslint.analyzer.dialect.effect.guard.Store;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.knowledge.names.FinderName;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -64,11 +65,7 @@ record IdLookups(Store table, String field, Invocation save) {
 
   /** Returns the properties that the name of a finder lists. */
   private static Stream<String> criteriaOf(Check check) {
-    String method = methodOf(check);
-    int by = method.indexOf("By");
-    return by < 0
-        ? Stream.empty()
-        : Stream.of(method.substring(by + 2).split("(And|For|With)(?=\\p{Lu})", -1));
+    return FinderName.criteriaOf(check.call()).stream();
   }
 
   private static String methodOf(Check check) {

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.effect.persistence;
 
+import dev.eoslint.analyzer.checker.program.Selection;
 import dev.eoslint.analyzer.dialect.effect.call.CallObjects;
 import dev.eoslint.analyzer.dialect.effect.call.DocumentUpdates;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
@@ -78,13 +79,17 @@ record SpringDataQueries(EffectReporter reporter) {
         && !writes(query.get(), method, invocation)) {
       return Optional.of(ask(repository, invocation));
     }
-    Draft draft = Draft.empty();
-    draft.sql(value(query.get(), "value", method, invocation));
-    StatementExecutions.bind(method, invocation, draft);
-    SqlWrite sql = TypedStatements.of(draft, invocation);
+    SqlWrite sql = TypedStatements.of(draftOf(query.get(), method, invocation), invocation);
     reporter.happens(kind, call, sql.describe(invocation), invocation);
     AbstractValue result = CallObjects.typed(method, invocation);
     return Optional.of(sql.access(repository.kind().domain(), call, result, reporter, invocation));
+  }
+
+  private static Draft draftOf(Annotation query, MethodSymbol method, Invocation invocation) {
+    Draft draft = Draft.empty();
+    draft.sql(value(query, "value", method, invocation));
+    StatementExecutions.bind(method, invocation, draft);
+    return draft;
   }
 
   private static Store storeOf(RepositoryType repository) {
@@ -161,15 +166,19 @@ record SpringDataQueries(EffectReporter reporter) {
         method.isPresent()
             ? CallObjects.typed(method.get(), invocation)
             : ofLibraryMethod(result, repository, invocation);
-    String condition =
+    Optional<SqlWrite> sql =
         method
             .flatMap(symbol -> annotation(symbol, "Query"))
-            .flatMap(query -> text(query, "value", method.get(), invocation))
-            .map(text -> new StatementShape(text).condition())
-            .orElse("");
+            .map(
+                query -> SqlWrite.of(draftOf(query, method.get(), invocation), invocation.state()));
+    String condition = sql.map(query -> query.shape().condition()).orElse("");
+    Selection rows =
+        sql.map(query -> query.selection(invocation))
+            .orElseGet(() -> new Selection(DerivedCriteria.of(invocation), false));
     String call = repository.name() + "." + invocation.method();
     Check query =
-        Check.lookup(invocation.method() + " " + condition, call, storeOf(repository), invocation);
+        Check.lookup(invocation.method() + " " + condition, call, storeOf(repository), invocation)
+            .selecting(rows);
     method.ifPresent(finder -> SelectedRows.note(query, finder, invocation));
     return Checks.resultOf(query, typed, invocation);
   }

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.effect.persistence;
 
+import dev.eoslint.analyzer.checker.program.Selection;
 import dev.eoslint.analyzer.checker.program.WriteDetails;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
 import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
@@ -31,6 +32,7 @@ import dev.eoslint.analyzer.dialect.effect.sql.Statement;
 import dev.eoslint.analyzer.dialect.effect.sql.StatementShape;
 import dev.eoslint.analyzer.dialect.effect.sql.UpdatedValues;
 import dev.eoslint.analyzer.dialect.effect.sql.UpsertBranch;
+import dev.eoslint.analyzer.dialect.effect.sql.WhereClause;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.Invocation;
@@ -47,12 +49,16 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Describes SQL statements by their text, their parameters and the handlers around them. */
 public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
+  /** The methods of Spring's JDBC clients that throw for an empty result. */
+  private static final Set<String> ONE_ROW =
+      Set.of("queryForObject", "queryForMap", "single", "singleValue", "singleRow");
 
   /** Describes a call of an unknown client whose first argument is recognizably SQL. */
   public static Optional<WriteDescription> ofArguments(Invocation call) {
@@ -151,10 +157,11 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
     } else if (statement.operation() == WriteOperation.READ) {
       Check row =
           Check.lookup(
-              shape.condition(),
-              call,
-              Store.of(domain, shape.readsSeveralTables() ? "" : table()),
-              invocation);
+                  shape.condition(),
+                  call,
+                  Store.of(domain, shape.readsSeveralTables() ? "" : table()),
+                  invocation)
+              .selecting(selection(invocation));
       return Checks.resultOf(
           shape.onlyColumn().map(column -> row.ofColumn(column, row.kind())).orElse(row),
           result,
@@ -178,9 +185,18 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
           case ROW_EXISTS ->
               Checks.resultOf(
                   Check.of(Check.Kind.LOOKUP, call, store, invocation), result, invocation.state());
-          case NOT_INSERTED -> Checks.resultOf(Check.Kind.CLAIM, call, store, result, invocation);
-          case NOT_MATCHED ->
-              Checks.resultOf(Check.Kind.UNTRACKED, call, store, result, invocation);
+          case NOT_INSERTED, NOT_MATCHED ->
+              Checks.resultOf(
+                  Check.of(
+                          judged.answer() == Answer.NOT_INSERTED
+                              ? Check.Kind.CLAIM
+                              : Check.Kind.UNTRACKED,
+                          call,
+                          store,
+                          invocation)
+                      .selecting(selection(invocation)),
+                  result,
+                  invocation);
         };
     WriteDetails details = details(invocation.state());
     writeKind(judged.repetition(), invocation)
@@ -207,13 +223,34 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
   }
 
   private WriteDetails details(State state) {
-    List<String> texts = draft.sql().map(sql -> texts(sql, state)).orElseGet(List::of);
     return StoredConstants.setting(
-        texts.size() == 1
-            ? UpdatedValues.of(
-                texts.get(0),
-                name -> draft.parameter(name).flatMap(value -> StoredConstants.of(value, state)))
-            : Map.of());
+        onlyText(state).map(text -> UpdatedValues.of(text, constants(state))).orElseGet(Map::of));
+  }
+
+  /**
+   * Returns which rows the statement selects. The columns of a join may belong to any table, so it
+   * has no criteria.
+   */
+  Selection selection(Invocation call) {
+    State state = call.state();
+    return new Selection(
+        onlyText(state)
+            .filter(any -> !shape.writes() && !shape.readsSeveralTables())
+            .map(text -> WhereClause.criteriaOf(text, constants(state)))
+            .orElseGet(List::of),
+        ONE_ROW.contains(call.method()) && !shape.mayAggregate());
+  }
+
+  private Optional<String> onlyText(State state) {
+    return draft
+        .sql()
+        .map(sql -> texts(sql, state))
+        .filter(texts -> texts.size() == 1)
+        .map(texts -> texts.get(0));
+  }
+
+  private Function<String, Optional<String>> constants(State state) {
+    return name -> draft.parameter(name).flatMap(value -> StoredConstants.of(value, state));
   }
 
   /** An upsert that names its key fails without one, so only other inserts can go unnoticed. */

@@ -19,6 +19,7 @@ import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.knowledge.names.FinderName;
 import dev.eoslint.analyzer.model.Effect.Basis;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -144,10 +145,9 @@ final class WrittenEntity {
     }
     return Checks.among(rows.get(0).sources(), state).stream()
         .reduce((earlier, later) -> later)
-        .filter(query -> query.store().is(table()) && query.call().contains("By"))
-        .map(
-            query -> query.call().substring(query.call().indexOf("By") + 2).split("And(?=\\p{Lu})"))
-        .filter(criteria -> Stream.of(criteria).allMatch(this::isGivenAgain))
+        .filter(query -> query.store().is(table()))
+        .map(query -> FinderName.criteriaOf(query.call()))
+        .filter(criteria -> !criteria.isEmpty() && criteria.stream().allMatch(this::isGivenAgain))
         .map(any -> rows.get(0));
   }
 

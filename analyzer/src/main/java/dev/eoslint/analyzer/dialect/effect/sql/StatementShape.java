@@ -166,6 +166,12 @@ public final class StatementShape {
     return words.contains("join") || Collections.frequency(words, "from") > 1;
   }
 
+  /** Returns whether a query may have a result without any matching row, as one for a count has. */
+  public boolean mayAggregate() {
+    return !writes()
+        && (!words.contains("from") || words.subList(0, words.indexOf("from")).contains("("));
+  }
+
   /** Returns the column of a query that selects exactly one. */
   public Optional<String> onlyColumn() {
     return words.indexOf("from") == 2 && !words.get(1).equals("*")

@@ -161,6 +161,10 @@ final class Tokens {
     return isSymbol(open, "(") && closing(open) == size() - 1;
   }
 
+  int questionMarks() {
+    return (int) tokens.stream().filter(token -> token.text().equals("?")).count();
+  }
+
   /** Returns the token if it is the only one and a name. */
   Optional<Token> onlyName() {
     return at(0).filter(token -> size() == 1 && token.isWord());

@@ -32,9 +32,7 @@ public final class UpdatedValues {
       if (!assignment.isSymbol(1, "=") || !assignment.get(0).isWord()) {
         return Map.of();
       }
-      for (int index = 0; index < assignment.size(); index++) {
-        position += assignment.get(index).text().equals("?") ? 1 : 0;
-      }
+      position += assignment.questionMarks();
       values.put(
           assignment.get(0).name(),
           assignment.size() == 3
@@ -44,7 +42,11 @@ public final class UpdatedValues {
     return values;
   }
 
-  private static Optional<String> valueOf(
+  /**
+   * Returns the constant that a token stands for; a question mark is the parameter at {@code
+   * position}.
+   */
+  static Optional<String> valueOf(
       Token value, int position, Function<String, Optional<String>> parameters) {
     if (value.kind() == Token.Kind.PARAMETER) {
       return parameters.apply(
