@@ -38,6 +38,7 @@ final class ReopenedFindings {
         own.parts(),
         own.evidence(),
         own.lowered(),
-        own.circumstances());
+        own.circumstances(),
+        own.remedy());
   }
 }

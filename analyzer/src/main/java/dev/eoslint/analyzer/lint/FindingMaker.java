@@ -73,7 +73,8 @@ record FindingMaker(LintSettings settings, Predicate<Problem> isPromised) {
         List.of(),
         problem.evidence(),
         lowered,
-        problem.circumstances());
+        problem.circumstances(),
+        problem.remedy());
   }
 
   private static String whyLowered(Problem problem) {
@@ -140,6 +141,7 @@ record FindingMaker(LintSettings settings, Predicate<Problem> isPromised) {
         parts,
         old.evidence(),
         old.lowered(),
-        old.circumstances());
+        old.circumstances(),
+        old.remedy());
   }
 }

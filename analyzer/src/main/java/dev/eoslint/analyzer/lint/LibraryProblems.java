@@ -149,6 +149,7 @@ record LibraryProblems(List<Flow> flows, Peers peers) {
         problem.causes(),
         problem.evidence(),
         problem.proof(),
-        problem.circumstances());
+        problem.circumstances(),
+        problem.remedy());
   }
 }

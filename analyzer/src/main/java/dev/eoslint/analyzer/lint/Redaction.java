@@ -94,7 +94,8 @@ record Redaction(SecretMask secrets) {
         finding.parts().stream().map(this::of).toList(),
         finding.evidence(),
         finding.lowered(),
-        finding.circumstances());
+        finding.circumstances(),
+        finding.remedy().mapTexts(this::of));
   }
 
   private Coverage of(Coverage coverage) {

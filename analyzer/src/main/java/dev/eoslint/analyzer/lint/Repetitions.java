@@ -66,6 +66,7 @@ final class Repetitions {
         parts,
         own.evidence(),
         own.lowered(),
-        own.circumstances());
+        own.circumstances(),
+        own.remedy());
   }
 }

@@ -27,6 +27,7 @@ import java.util.Optional;
  * @param evidence what a finding on a loss or duplicate rests on; empty for other findings
  * @param lowered whether it is an info only because of that evidence, and a warning in a strict run
  * @param circumstances the facts that can make it less severe than its rule
+ * @param remedy its fix as code, and the cause that it shares with others
  */
 public record Finding(
     String rule,
@@ -42,7 +43,8 @@ public record Finding(
     List<Finding> parts,
     Optional<EvidenceClass> evidence,
     boolean lowered,
-    @Internal List<Circumstance> circumstances)
+    @Internal List<Circumstance> circumstances,
+    @Internal Remedy remedy)
     implements Comparable<Finding> {
 
   /** Orders errors, warnings, lowered findings and then the other infos. */
@@ -62,6 +64,41 @@ public record Finding(
     path = List.copyOf(path);
     parts = List.copyOf(parts);
     circumstances = List.copyOf(circumstances);
+  }
+
+  /** Creates a finding without a remedy. */
+  @Internal
+  public Finding(
+      String rule,
+      Severity severity,
+      Confidence confidence,
+      String message,
+      Site site,
+      List<RelatedSite> related,
+      List<RelatedSite> path,
+      String why,
+      String fix,
+      Counterexample counterexample,
+      List<Finding> parts,
+      Optional<EvidenceClass> evidence,
+      boolean lowered,
+      List<Circumstance> circumstances) {
+    this(
+        rule,
+        severity,
+        confidence,
+        message,
+        site,
+        related,
+        path,
+        why,
+        fix,
+        counterexample,
+        parts,
+        evidence,
+        lowered,
+        circumstances,
+        Remedy.NONE);
   }
 
   /** Creates a finding without circumstances. */

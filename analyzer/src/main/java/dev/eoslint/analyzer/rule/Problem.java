@@ -33,6 +33,7 @@ import java.util.stream.Stream;
  * @param evidence what a loss or duplicate rests on; the run fills it
  * @param proof how far a break of the transaction protocol is proven
  * @param circumstances the facts that can make it less severe than its rule
+ * @param remedy its fix as code, and the cause that it shares with others
  */
 public record Problem(
     Site site,
@@ -49,7 +50,8 @@ public record Problem(
     List<Object> causes,
     Optional<EvidenceClass> evidence,
     @Internal Optional<Proof> proof,
-    @Internal List<Circumstance> circumstances) {
+    @Internal List<Circumstance> circumstances,
+    @Internal Remedy remedy) {
 
   /** Copies the lists. */
   public Problem {
@@ -57,6 +59,43 @@ public record Problem(
     path = List.copyOf(path);
     causes = List.copyOf(causes);
     circumstances = List.copyOf(circumstances);
+  }
+
+  /** Creates a problem without a remedy. */
+  @Internal
+  public Problem(
+      Site site,
+      String message,
+      List<RelatedSite> related,
+      List<RelatedSite> path,
+      Optional<Severity> severity,
+      Optional<Confidence> confidence,
+      String why,
+      String fix,
+      Optional<FixIntent> intent,
+      Counterexample counterexample,
+      Optional<Mitigation> mitigation,
+      List<Object> causes,
+      Optional<EvidenceClass> evidence,
+      Optional<Proof> proof,
+      List<Circumstance> circumstances) {
+    this(
+        site,
+        message,
+        related,
+        path,
+        severity,
+        confidence,
+        why,
+        fix,
+        intent,
+        counterexample,
+        mitigation,
+        causes,
+        evidence,
+        proof,
+        circumstances,
+        Remedy.NONE);
   }
 
   /** Creates a problem without a proof. */
@@ -276,6 +315,21 @@ public record Problem(
             copy.circumstances = Stream.concat(circumstances.stream(), Stream.of(added)).toList());
   }
 
+  /** Returns this problem with its fix as code. */
+  @Internal
+  public Problem withSnippet(Remedy.Snippet code) {
+    return with(copy -> copy.remedy = new Remedy(Optional.of(code), remedy.cause()));
+  }
+
+  /**
+   * Returns this problem with the cause under which it is printed. Unlike {@link #withCause}, it
+   * stays a finding of its own.
+   */
+  @Internal
+  public Problem printedUnder(Remedy.Cause cause) {
+    return with(copy -> copy.remedy = new Remedy(remedy.snippet(), Optional.of(cause)));
+  }
+
   private Problem with(Consumer<MutableCopy> change) {
     MutableCopy copy = new MutableCopy();
     change.accept(copy);
@@ -294,7 +348,8 @@ public record Problem(
         copy.causes,
         copy.evidence,
         copy.proof,
-        copy.circumstances);
+        copy.circumstances,
+        copy.remedy);
   }
 
   private final class MutableCopy {
@@ -311,5 +366,6 @@ public record Problem(
     Optional<EvidenceClass> evidence = evidence();
     Optional<Proof> proof = proof();
     List<Circumstance> circumstances = circumstances();
+    Remedy remedy = remedy();
   }
 }

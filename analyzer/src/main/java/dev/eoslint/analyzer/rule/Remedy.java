@@ -1,0 +1,51 @@
+package dev.eoslint.analyzer.rule;
+
+import dev.eoslint.analyzer.model.Internal;
+import dev.eoslint.analyzer.model.Site;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/**
+ * What a finding offers besides the text of its fix. It has no part in fingerprints, baselines or
+ * suppressions.
+ *
+ * @param snippet the fix as code; empty if the text says it all
+ * @param cause what it shares with the findings that the same change settles, which reports for
+ *     people print as one message
+ */
+@Internal
+public record Remedy(Optional<Snippet> snippet, Optional<Cause> cause) {
+  public static final Remedy NONE = new Remedy(Optional.empty(), Optional.empty());
+
+  /**
+   * Code to paste, with a name in angle brackets where only the user knows the value.
+   *
+   * @param language its name on a Markdown fence, such as {@code java}
+   * @param text its lines, without a common indentation or a final line feed
+   */
+  public record Snippet(String language, String text) {
+    public static Snippet java(String text) {
+      return new Snippet("java", text.stripTrailing());
+    }
+  }
+
+  /**
+   * The one thing to change for several findings.
+   *
+   * @param site where to change it
+   * @param message a sentence that names it, and heads the places of those findings
+   */
+  public record Cause(Site site, String message) {}
+
+  /** Returns this remedy with each line of its texts changed, as for masking secrets. */
+  public Remedy mapTexts(UnaryOperator<String> change) {
+    return new Remedy(
+        snippet.map(
+            code ->
+                new Snippet(
+                    code.language,
+                    code.text.lines().map(change).collect(Collectors.joining("\n")))),
+        cause.map(shared -> new Cause(shared.site, change.apply(shared.message))));
+  }
+}
