@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.lint.account;
 import dev.eoslint.analyzer.model.PassGrounds;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.rule.Remedy;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import java.util.function.UnaryOperator;
  *     should see
  * @param findings those that make it fail, before any is suppressed, folded or accepted
  * @param grounds what an item has passed on; only such an item has them
+ * @param remedy the step as code, and what keeps this item and others from being checked
  */
 public record CheckedItem(
     MainCheck check,
@@ -26,7 +28,8 @@ public record CheckedItem(
     String step,
     boolean setAside,
     List<Finding> findings,
-    Optional<PassGrounds> grounds) {
+    Optional<PassGrounds> grounds,
+    Remedy remedy) {
 
   /** How an item ends. Where environments differ, the first of these holds. */
   public enum Outcome {
@@ -56,6 +59,19 @@ public record CheckedItem(
     findings = List.copyOf(findings);
   }
 
+  /** Creates an item without a remedy. */
+  public CheckedItem(
+      MainCheck check,
+      Site site,
+      Outcome outcome,
+      String reason,
+      String step,
+      boolean setAside,
+      List<Finding> findings,
+      Optional<PassGrounds> grounds) {
+    this(check, site, outcome, reason, step, setAside, findings, grounds, Remedy.NONE);
+  }
+
   /** Creates an item that has not passed. */
   public CheckedItem(
       MainCheck check,
@@ -68,6 +84,11 @@ public record CheckedItem(
     this(check, site, outcome, reason, step, setAside, findings, Optional.empty());
   }
 
+  /** Returns the unread class, file or variable that leaves it undecided, if there is one. */
+  public Optional<Remedy.Cause> cause() {
+    return remedy.cause();
+  }
+
   /** Returns this item as accepted, with a sentence on why after its own reason. */
   public CheckedItem accepted(String why) {
     return new CheckedItem(
@@ -75,7 +96,7 @@ public record CheckedItem(
   }
 
   CheckedItem withFindings(List<Finding> others) {
-    return new CheckedItem(check, site, outcome, reason, step, setAside, others, grounds);
+    return new CheckedItem(check, site, outcome, reason, step, setAside, others, grounds, remedy);
   }
 
   CheckedItem mapTexts(UnaryOperator<String> change) {
@@ -87,6 +108,7 @@ public record CheckedItem(
         change.apply(step),
         setAside,
         findings,
-        grounds);
+        grounds,
+        remedy.mapTexts(change));
   }
 }
