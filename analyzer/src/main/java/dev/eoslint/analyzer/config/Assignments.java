@@ -69,14 +69,25 @@ public final class Assignments {
       String written = name.group(2);
       boolean option = name.group(1) != null;
       String before = line.substring(Math.max(name.start() - REACH, 0), name.start());
-      int end = start + name.end();
-      String after =
-          text.content().substring(end, Math.min(end + 2 * REACH, text.content().length()));
-      valueOf(before, option, after)
+      valueOf(before, option, textAfter(start + name.end(), text.content()))
           .flatMap(value -> ownPart(written, value))
           .ifPresent(value -> found.add(new Assignment(written, value, option, site)));
     }
     return found;
+  }
+
+  /**
+   * Returns the text within reach of a name, with one blank for each run, so that comments and
+   * indentation use none of it.
+   */
+  private static String textAfter(int end, String text) {
+    StringBuilder after = new StringBuilder();
+    for (int at = end; at < text.length() && after.length() < 2 * REACH; at++) {
+      if (text.charAt(at) != ' ' || text.charAt(at - 1) != ' ') {
+        after.append(text.charAt(at));
+      }
+    }
+    return after.toString();
   }
 
   private static Optional<String> valueOf(String before, boolean option, String after) {
