@@ -206,7 +206,10 @@ final class Lookups {
    */
   private static boolean mayFindOthers(
       Step.Check check, Optional<Row> row, Map<String, Cell> columns) {
-    return columns.containsKey(WriteDetails.ANY_COLUMN) && (row.isEmpty() || check.byState());
+    return (columns.containsKey(WriteDetails.ANY_COLUMN) && (row.isEmpty() || check.byState()))
+        || (row.isEmpty()
+            && !check.hasNamedStore()
+            && !columns.values().stream().allMatch(Cell::overwrites));
   }
 
   private Data answerOf(Step.Check check, Step step, Data key, Data answer, Optional<Row> row) {

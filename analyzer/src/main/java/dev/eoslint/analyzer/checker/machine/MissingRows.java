@@ -72,7 +72,7 @@ final class MissingRows {
       }
     } else if (call.method().equals("orElseThrow")
         || (call.method().equals("get") && call.arguments().isEmpty())) {
-      if (receiver instanceof Data row && row.is(Data.STALE)) {
+      if (receiver instanceof Data row && row.is(Data.STALE) && row.fields() != 0) {
         doubt(row);
       }
     } else if (call.method().equals("getFirst")
