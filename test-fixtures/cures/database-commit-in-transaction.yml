@@ -42,7 +42,7 @@
 
 - name: keeps the ids in a table of their own
   fixture: transaction-template-in-listener
-  advice: keep their ids in a table of their own
+  page: keep their ids in a table of their own
   edits:
     - file: OrderListener.java
       old: |-

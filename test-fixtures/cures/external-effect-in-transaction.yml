@@ -1,6 +1,6 @@
 - name: sends the position of the record in an HttpEntity
   fixture: rest-template-built-in-the-call
-  advice: headers.set("Idempotency-Key", eventId) in an HttpEntity
+  advice: headers.set("Idempotency-Key",
   edits:
     - file: OrderListener.java
       old: 'builder.build()'
@@ -18,7 +18,7 @@
 
 - name: fills headers that are never sent
   fixture: rest-template-built-in-the-call
-  advice: headers.set("Idempotency-Key", eventId) in an HttpEntity
+  advice: headers.set("Idempotency-Key",
   stays: true
   edits:
     - file: OrderListener.java
@@ -35,7 +35,7 @@
 
 - name: sends a random key
   fixture: rest-template-built-in-the-call
-  advice: headers.set("Idempotency-Key", eventId) in an HttpEntity
+  advice: headers.set("Idempotency-Key",
   stays: true
   edits:
     - file: OrderListener.java
@@ -55,7 +55,7 @@
 
 - name: declares a method of its own
   fixture: rest-template-built-in-the-call
-  advice: give the call a method of its own
+  page: give the call a method of its own
   edits:
     - file: OrderListener.java
       old: 'builder.build().postForObject("/charges", order.value(), String.class);'
@@ -74,7 +74,7 @@
 
 - name: declares another method
   fixture: rest-template-built-in-the-call
-  advice: give the call a method of its own
+  page: give the call a method of its own
   stays: true
   edits:
     - file: OrderListener.java
@@ -94,7 +94,7 @@
 
 - name: declares the event listener
   fixture: synchronous-event
-  advice: 'effects: [{type: Charger, kind: remote-service, repeats: [on]}]'
+  page: list the method in `repeats`
   edits:
     - file: .eoslint.yml
       new: |
@@ -102,7 +102,7 @@
 
 - name: declares a header of another name
   fixture: synchronous-event
-  advice: 'use ''keys: [NAME]'' in place of ''repeats'''
+  page: the header or field in `keys`
   edits:
     - file: .eoslint.yml
       new: |
@@ -123,7 +123,7 @@
 
 - name: declares a header without sending it
   fixture: synchronous-event
-  advice: 'use ''keys: [NAME]'' in place of ''repeats'''
+  page: the header or field in `keys`
   stays: true
   edits:
     - file: .eoslint.yml
@@ -132,7 +132,7 @@
 
 - name: sends a business key with RestClient
   fixture: rest-client-in-kafka-transactional-service
-  advice: header("Idempotency-Key", operationId)
+  advice: header("Idempotency-Key", <a business key
   edits:
     - file: OrderPlacement.java
       old: '.uri("/pickups")'
@@ -140,7 +140,7 @@
 
 - name: sends a constant key
   fixture: rest-client-in-kafka-transactional-service
-  advice: header("Idempotency-Key", operationId)
+  advice: header("Idempotency-Key", <a business key
   stays: true
   edits:
     - {file: OrderPlacement.java, old: '.uri("/pickups")', new: '.uri("/pickups").header("Idempotency-Key", "pickup")'}
@@ -155,13 +155,13 @@
 
 - name: sends the header from a Flink function
   fixture: flink-map-function
-  advice: header("Idempotency-Key", eventId)
+  advice: header("Idempotency-Key",
   edits:
     - {file: ReadingsJob.java, old: '.POST(', new: '.header("Idempotency-Key", reading.split(";")[0]).POST('}
 
 - name: passes the id down to the Apache client
   fixture: apache-client-two-calls-away
-  advice: setHeader("Idempotency-Key", eventId)
+  advice: post.setHeader("Idempotency-Key",
   edits:
     - file: ClaimIntake.java
       old: 'desk.register('
@@ -177,7 +177,7 @@
 
 - name: sets a request property
   fixture: url-connection-post-in-static-helper
-  advice: setRequestProperty("Idempotency-Key", eventId)
+  advice: connection.setRequestProperty("Idempotency-Key",
   edits:
     - file: GateOpener.java
       old: 'openGate(ticket'
@@ -203,7 +203,7 @@
 
 - name: inserts the id in the same JDBC transaction
   fixture: jdbc-balance-update-in-injected-service
-  advice: insert the event id into a table with a unique key
+  advice: store the event id under a unique key
   edits:
     - file: TransferPump.java
       old: 'ledger.credit('
@@ -233,7 +233,7 @@
 
 - name: declares the database method
   fixture: jdbc-balance-update-in-injected-service
-  advice: 'effects: [{type: AccountLedger, kind: database, repeats: [credit]}]'
+  page: list the method in `repeats`
   edits:
     - file: .eoslint.yml
       new: |
@@ -241,7 +241,7 @@
 
 - name: inserts the id in the same Spring transaction
   fixture: condition-on-status-that-stays
-  advice: In one transaction of the database
+  advice: store the event id under a unique key
   edits:
     - file: OrderListener.java
       old: 'jdbc.update("UPDATE shop SET sold = sold + 1 WHERE id = ? AND status = ''OPEN''", order.key());'
@@ -279,7 +279,7 @@
 
 - name: inserts the id without a database transaction
   fixture: condition-on-status-that-stays
-  advice: In one transaction of the database
+  advice: store the event id under a unique key
   stays: true
   edits:
     - file: OrderListener.java
@@ -292,7 +292,7 @@
 
 - name: inserts the id and writes in any case
   fixture: condition-on-status-that-stays
-  advice: In one transaction of the database
+  advice: store the event id under a unique key
   stays: true
   edits:
     - file: OrderListener.java
@@ -303,7 +303,7 @@
 
 - name: inserts an id from the caller
   fixture: retry-inside-database-transaction
-  advice: insert the operation id
+  advice: store the operation id
   edits:
     - {file: Bookings.java, old: 'void book(', new: 'void book(String operationId, '}
     - file: Bookings.java
@@ -315,7 +315,7 @@
 
 - name: inserts with ON CONFLICT
   fixture: insert-without-key-column
-  advice: ON CONFLICT DO NOTHING or MERGE
+  page: "`ON CONFLICT DO NOTHING` or `MERGE`"
   edits:
     - file: WeighingListener.java
       old: 'String value'
@@ -332,7 +332,7 @@
 
 - name: inserts with ON DUPLICATE KEY
   fixture: insert-without-key-column
-  advice: ON CONFLICT DO NOTHING or MERGE
+  page: "`ON CONFLICT DO NOTHING` or `MERGE`"
   edits:
     - file: WeighingListener.java
       old: 'String value'
@@ -349,7 +349,7 @@
 
 - name: inserts with MERGE
   fixture: insert-without-key-column
-  advice: ON CONFLICT DO NOTHING or MERGE
+  page: "`ON CONFLICT DO NOTHING` or `MERGE`"
   edits:
     - file: WeighingListener.java
       old: 'String value'
@@ -366,7 +366,7 @@
 
 - name: names a random column as the conflict target
   fixture: insert-without-key-column
-  advice: ON CONFLICT DO NOTHING or MERGE
+  page: "`ON CONFLICT DO NOTHING` or `MERGE`"
   stays: true
   edits:
     - file: WeighingListener.java
@@ -380,13 +380,13 @@
 
 - name: upserts under declared keys
   fixture: inserts-under-declared-keys
-  advice: insert it only if it is missing, or use an upsert
+  page: insert it only if it is missing, or use an upsert
   edits:
     - {file: WeighingListener.java, old: 'VALUES (?)', new: 'VALUES (?) ON CONFLICT DO NOTHING'}
 
 - name: looks the row up first
   fixture: inserts-under-declared-keys
-  advice: insert it only if it is missing, or use an upsert
+  page: insert it only if it is missing, or use an upsert
   edits:
     - {file: WeighingListener.java, old: 'VALUES (?)', new: 'VALUES (?) ON CONFLICT DO NOTHING'}
     - file: WeighingListener.java
@@ -424,7 +424,7 @@
 
 - name: skips known ids before a library call
   fixture: command-to-unknown-client
-  advice: store the id after the call and skip known ids
+  page: store the id after the call and skip known ids
   edits:
     - file: OrderListener.java
       old: 'private final LedgerClient ledger;'
@@ -446,7 +446,7 @@
 
 - name: skips known ids before a mail
   fixture: mail-inside-if-present
-  advice: store the event id after the call and skip known ids
+  advice: store the event id after it and skip known ids
   edits:
     - file: ReplacementListener.java
       old: 'private final PassengerNotice notice;'
@@ -578,7 +578,7 @@
 
 - name: asks the repository for the event id
   fixture: event-log-row-is-no-guard
-  advice: save only if no row has it yet
+  page: skip the insert if a row has it
   edits:
     - {file: TripListener.java, old: 'rest.postForObject("https://pay.example/charges", trip, String.class);', new: ''}
     - {file: EventLog.java, old: 'String text;', new: '@Column(unique = true) String eventId;'}
@@ -602,7 +602,7 @@
 
 - name: keeps the ids in an entity of their own
   fixture: entity-manager-persist-in-listener
-  advice: keep the ids in a table of their own
+  advice: CREATE TABLE processed_events
   edits:
     - file: src/main/java/io/harbourly/cargo/Archived.java
       new: |
@@ -812,7 +812,7 @@
 
 - name: sends the mail right before the mark
   fixture: mail-before-other-work-in-a-check
-  advice: make this the last call
+  advice: Make this the last call
   edits:
     - {file: OrderListener.java, old: 'sender.send(mail);', new: ''}
     - file: OrderListener.java
@@ -823,6 +823,6 @@
 
 - name: counts an insert instead of an upsert
   fixture: count-of-upsert-guards-nothing
-  advice: The count of ON CONFLICT DO NOTHING
+  advice: INSERT INTO processed_events
   edits:
     - {file: Trips.java, old: 'DO UPDATE SET seen = now()', new: 'DO NOTHING'}

@@ -1,12 +1,12 @@
 - name: sets the header on the request
   fixture: flink-branch-beside-the-sink
-  advice: header("Idempotency-Key", eventId)
+  advice: header("Idempotency-Key",
   edits:
     - {file: ReadingsJob.java, old: '.POST(', new: '.header("Idempotency-Key", reading.split(";")[0]).POST('}
 
 - name: sends a random key
   fixture: flink-branch-beside-the-sink
-  advice: header("Idempotency-Key", eventId)
+  advice: header("Idempotency-Key",
   stays: true
   edits:
     - {file: ReadingsJob.java, old: '.POST(', new: '.header("Idempotency-Key", UUID.randomUUID().toString()).POST('}
@@ -18,7 +18,7 @@
 
 - name: passes on the id from a record header
   fixture: alert-in-a-promised-pipeline
-  advice: in an HttpEntity
+  advice: new HttpEntity<>(body, headers)
   edits:
     - {file: Arrivals.java, old: 'on(String ferry', new: 'on(String ferry, @Header("event-id") String eventId'}
     - {file: Arrivals.java, old: 'raiseAlert(ferry', new: 'raiseAlert(ferry, eventId'}

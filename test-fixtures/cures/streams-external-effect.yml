@@ -18,13 +18,13 @@
 
 - name: sets the header on the request
   fixture: post-in-peek-method-reference
-  advice: header("Idempotency-Key", eventId)
+  advice: header("Idempotency-Key",
   edits:
     - {file: BookingPipeline.java, old: '.POST(', new: '.header("Idempotency-Key", seat + "-" + guest).POST('}
 
 - name: sends the header in an HttpEntity
   fixture: rest-template-in-spring-topology
-  advice: in an HttpEntity
+  advice: new HttpEntity<>(body, headers)
   edits:
     - {file: ParcelTopology.java, old: 'declare(parcel', new: 'declare(parcel, parcel + "-" + place'}
     - {file: ParcelTopology.java, old: 'declare(String parcel', new: 'declare(String parcel, String eventId'}
@@ -44,7 +44,7 @@
 
 - name: declares the method
   fixture: rest-template-in-spring-topology
-  advice: 'repeats: [declare]'
+  page: list the method in `repeats`
   edits:
     - file: .eoslint.yml
       new: |
@@ -70,7 +70,7 @@
 
 - name: declares the file method
   fixture: lines-added-to-a-file
-  advice: 'kind: file, repeats: [add]'
+  page: list the method in `repeats`
   edits:
     - file: .eoslint.yml
       new: |

@@ -17,9 +17,11 @@ imports: |
   java.sql.SQLIntegrityConstraintViolationException
   javax.sql.DataSource
   org.springframework.jdbc.core.JdbcTemplate
+  org.springframework.jdbc.core.simple.JdbcClient
   org.springframework.jdbc.support.JdbcTransactionManager
 fields:
   jdbc: JdbcTemplate
+  client: JdbcClient
   source: DataSource
   depot: Depot
 types:
@@ -456,3 +458,71 @@ idioms:
       if (jdbc.update("REPLACE INTO processed_events (id, outcome) VALUES (?, 'paid')", event.eventId()) > 0) {
         jdbc.update("UPDATE wallets SET total = total + ? WHERE id = ?", event.amount(), event.account());
       }
+  pasted-check:
+    retry: harmless
+    manager: ''
+    beans: ''
+    code: |
+      jdbc.update("UPDATE wallets SET total = total + ? WHERE id = ?", event.amount(), event.account());
+    pasted: FIX
+    blanks:
+      database writes: CODE
+  pasted-check-in-any-dialect:
+    retry: harmless
+    properties: archive.url=jdbc:oracle:thin:@archive
+    code: |
+      jdbc.update("UPDATE wallets SET total = total + ? WHERE id = ?", event.amount(), event.account());
+    pasted: FIX
+    blanks:
+      database writes: CODE
+  pasted-outcome:
+    retry: harmless
+    code: |
+      if (jdbc.update("UPDATE wallets SET status = 'PAID' WHERE id = ? AND status = 'NEW'", event.account()) > 0) {
+        kafka.send("out", "PAID");
+      } else {
+        kafka.send("out", "REFUSED");
+      }
+    pasted: FIX
+    blanks:
+      check, write and return the outcome: |-
+        (jdbc.update("UPDATE wallets SET status = 'PAID' WHERE id = ? AND status = 'NEW'", event.account()) > 0 ? "PAID" : "REFUSED")
+      send the outcome: kafka.send("out", outcome);
+  pasted-check-on-mysql:
+    retry: harmless
+    server: mysql
+    code: |
+      jdbc.update("UPDATE wallets SET total = total + ? WHERE id = ?", event.amount(), event.account());
+    pasted: FIX
+    blanks:
+      database writes: CODE
+  pasted-check-with-client:
+    retry: harmless
+    manager: ''
+    beans: ''
+    code: |
+      client.sql("UPDATE wallets SET total = total + ? WHERE id = ?").params(event.amount(), event.account()).update();
+    pasted: FIX
+    blanks:
+      database writes: CODE
+  pasted-check-in-any-dialect-with-client:
+    retry: harmless
+    properties: archive.url=jdbc:oracle:thin:@archive
+    code: |
+      client.sql("UPDATE wallets SET total = total + ? WHERE id = ?").params(event.amount(), event.account()).update();
+    pasted: FIX
+    blanks:
+      database writes: CODE
+  pasted-outcome-with-client:
+    retry: harmless
+    code: |
+      if (client.sql("UPDATE wallets SET status = 'PAID' WHERE id = ? AND status = 'NEW'").param(event.account()).update() > 0) {
+        kafka.send("out", "PAID");
+      } else {
+        kafka.send("out", "REFUSED");
+      }
+    pasted: FIX
+    blanks:
+      check, write and return the outcome: |-
+        (client.sql("UPDATE wallets SET status = 'PAID' WHERE id = ? AND status = 'NEW'").param(event.account()).update() > 0 ? "PAID" : "REFUSED")
+      send the outcome: kafka.send("out", outcome);

@@ -92,3 +92,33 @@ idioms:
           .onDuplicateKeyIgnore().execute() > 0) {
         dsl.update(Tables.WALLETS).set(Tables.WALLETS.TOTAL, Tables.WALLETS.TOTAL.plus(event.amount())).where(Tables.WALLETS.ID.eq(event.account())).execute();
       }
+  pasted-check:
+    retry: harmless
+    manager: ''
+    beans: ''
+    code: |
+      dsl.execute("UPDATE wallets SET total = total + ? WHERE id = ?", event.amount(), event.account());
+    pasted: FIX
+    blanks:
+      database writes: CODE
+  pasted-check-in-any-dialect:
+    retry: harmless
+    properties: archive.url=jdbc:oracle:thin:@archive
+    code: |
+      dsl.execute("UPDATE wallets SET total = total + ? WHERE id = ?", event.amount(), event.account());
+    pasted: FIX
+    blanks:
+      database writes: CODE
+  pasted-outcome:
+    retry: harmless
+    code: |
+      if (dsl.execute("UPDATE wallets SET status = 'PAID' WHERE id = ? AND status = 'NEW'", event.account()) > 0) {
+        kafka.send("out", "PAID");
+      } else {
+        kafka.send("out", "REFUSED");
+      }
+    pasted: FIX
+    blanks:
+      check, write and return the outcome: |-
+        (dsl.execute("UPDATE wallets SET status = 'PAID' WHERE id = ? AND status = 'NEW'", event.account()) > 0 ? "PAID" : "REFUSED")
+      send the outcome: kafka.send("out", outcome);

@@ -71,6 +71,8 @@ types:
       Wallet findLockedById(String id);
       @Modifying @Query("UPDATE Wallet w SET w.status = :status WHERE w.id = :id")
       int updateStatus(String id, String status);
+      @Modifying @Query("UPDATE Wallet w SET w.status = 'PAID' WHERE w.id = :id AND w.status = 'NEW'")
+      int pay(String id);
     }
   Note: |
     @Entity
@@ -587,3 +589,58 @@ idioms:
       } catch (DataIntegrityViolationException known) {
         System.out.println("Known.");
       }
+  pasted-check:
+    retry: harmless
+    manager: ''
+    code: |
+      notes.save(new Note(event.account()));
+    pasted: FIX
+    blanks:
+      database writes: CODE
+  pasted-check-in-any-dialect:
+    retry: harmless
+    properties: archive.url=jdbc:oracle:thin:@archive
+    code: |
+      notes.save(new Note(event.account()));
+    pasted: FIX
+    blanks:
+      database writes: CODE
+  pasted-outcome:
+    retry: harmless
+    code: |
+      if (wallets.pay(event.account()) > 0) {
+        kafka.send("out", "PAID");
+      } else {
+        kafka.send("out", "REFUSED");
+      }
+    pasted: FIX
+    blanks:
+      check, write and return the outcome: |-
+        (wallets.pay(event.account()) > 0 ? "PAID" : "REFUSED")
+      send the outcome: kafka.send("out", outcome);
+  pasted-check-on-mysql:
+    retry: harmless
+    server: mysql
+    code: |
+      notes.save(new Note(event.account()));
+    pasted: FIX
+    blanks:
+      database writes: CODE
+  pasted-check-around-validation:
+    retry: harmless
+    code: |
+      Wallet wallet = wallets.findById(event.account()).orElseThrow();
+      if (!wallet.getStatus().equals("NEW")) {
+        throw new Refusal();
+      }
+      wallet.setStatus("PAID");
+    pasted: FIX
+    blanks:
+      validation and database writes: CODE
+  pasted-check-around-unique-key:
+    retry: harmless
+    code: |
+      receipts.saveAndFlush(new Receipt(event.eventId()));
+    pasted: FIX
+    blanks:
+      database writes: CODE

@@ -311,3 +311,23 @@ idioms:
       mongo.updateFirst(
           Query.query(Criteria.where("_id").is(event.account())),
           new Update().addToSet("seen").each(event.eventId(), UUID.randomUUID().toString()), "wallets");
+  pasted-id:
+    retry: harmless
+    code: |
+      parcels.save(new Parcel(null, event.amount()));
+    pasted: FIX
+    blanks:
+      the object with this id: new Parcel(id, event.amount())
+  pasted-condition:
+    retry: harmless
+    code: |
+      Query query = Query.query(Criteria.where("_id").is(event.account()));
+      Update update = new Update().inc("total", event.amount());
+      mongo.updateFirst(query, update, "wallets");
+    pasted: |
+      Query query = Query.query(Criteria.where("_id").is(event.account()));
+      Update update = new Update().inc("total", event.amount());
+      FIX
+      mongo.updateFirst(query, update, "wallets");
+    blanks:
+      update: update

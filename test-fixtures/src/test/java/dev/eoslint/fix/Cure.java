@@ -17,10 +17,18 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
  * describes the format.
  *
  * @param advice words of the finding's advice
+ * @param onPage whether they stand on the rule's page, as another cure than the one that the
+ *     finding chooses
  * @param stays whether the edit is no real cure, so that the build must still fail
  */
 record Cure(
-    String rule, String name, String fixture, String advice, boolean stays, List<Edit> edits) {
+    String rule,
+    String name,
+    String fixture,
+    String advice,
+    boolean onPage,
+    boolean stays,
+    List<Edit> edits) {
   /**
    * Replaces text in the file whose path ends with {@code file}; without old text, writes a file.
    */
@@ -37,7 +45,8 @@ record Cure(
                     rule,
                     (String) cure.get("name"),
                     (String) cure.get("fixture"),
-                    (String) cure.get("advice"),
+                    (String) cure.get(cure.containsKey("page") ? "page" : "advice"),
+                    cure.containsKey("page"),
                     Boolean.TRUE.equals(cure.get("stays")),
                     mapsOf(cure.get("edits"))
                         .map(

@@ -9,6 +9,7 @@ import dev.eoslint.fixtures.FixtureResult;
 import dev.eoslint.fixtures.Sample;
 import dev.eoslint.fixtures.UnchangedFixture;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +46,11 @@ final class CuresTest {
         failingIn(new UnchangedFixture(cure.original(), project.settings()).result());
     assertThat(before)
         .filteredOn(it -> it.rule().equals(cure.rule()))
-        .extracting(Finding::fix)
+        .extracting(
+            it ->
+                cure.onPage()
+                    ? pageOf(it.rule())
+                    : it.fix() + " " + it.remedy().snippet().map(code -> code.text()).orElse(""))
         .as("the advice before the edit")
         .anyMatch(advice -> advice.contains(cure.advice()));
     Set<String> others =
@@ -66,6 +71,10 @@ final class CuresTest {
     } else {
       assertThat(left).as("findings that stay or are new").isEmpty();
     }
+  }
+
+  private static String pageOf(String rule) throws IOException {
+    return Files.readString(Path.of("../rules/src/main/resources/dev/eoslint/rules", rule + ".md"));
   }
 
   private static List<Finding> failingIn(FixtureResult result) {

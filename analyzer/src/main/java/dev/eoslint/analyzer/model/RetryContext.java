@@ -11,14 +11,17 @@ import java.util.Map;
  * @param handlersInLoops the catch blocks in a loop whose earlier rounds a retry would repeat
  * @param removals for each lookup that finds nothing in a retry, the call that has removed its
  *     entry
+ * @param code what the code of a fix can use
  */
 @Internal
 public record RetryContext(
     boolean copiesRecord,
     List<Compensation> compensations,
     List<Site> handlersInLoops,
-    Map<Site, Site> removals) {
-  public static final RetryContext NONE = new RetryContext(false, List.of(), List.of(), Map.of());
+    Map<Site, Site> removals,
+    FixContext code) {
+  public static final RetryContext NONE =
+      new RetryContext(false, List.of(), List.of(), Map.of(), FixContext.NONE);
 
   /**
    * A request, and another to the same client that a catch block around it makes before it

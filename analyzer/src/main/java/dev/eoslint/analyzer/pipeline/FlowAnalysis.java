@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.pipeline;
 
 import dev.eoslint.analyzer.checker.Result;
+import dev.eoslint.analyzer.dialect.effect.call.StoreSetup;
 import dev.eoslint.analyzer.dialect.spi.ClassPathHint;
 import dev.eoslint.analyzer.facts.BufferingSend;
 import dev.eoslint.analyzer.facts.Event;
@@ -58,6 +59,7 @@ record FlowAnalysis(
     FactCollector facts,
     CallDefaults defaults,
     ClassPathHint hint,
+    StoreSetup stores,
     Demand demand,
     Progress progress) {
 
@@ -204,7 +206,7 @@ record FlowAnalysis(
       DeadBranches.of(prepared, flows, defaults).forEach(flow::skips);
     }
     new Outputs(code, search).find().forEach(flow::add);
-    new Effects(code, search, facts.flows()).addTo(flow);
+    new Effects(code, search, facts.flows(), stores).addTo(flow);
     new UnsavedChanges(code, facts).addTo(flow);
     if (code.loop().isPresent()) {
       new LoopEvidence(code, code.loop().get(), search, facts).addTo(flow);

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.pipeline;
 import dev.eoslint.analyzer.dialect.aop.ClientFallbacks;
 import dev.eoslint.analyzer.dialect.aop.RetryProxies;
 import dev.eoslint.analyzer.dialect.effect.call.IdleCode;
+import dev.eoslint.analyzer.dialect.effect.call.StoreSetup;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
 import dev.eoslint.analyzer.dialect.effect.catalogue.HarmlessLibraries;
 import dev.eoslint.analyzer.dialect.spi.ClassPathHint;
@@ -92,7 +93,12 @@ public final class FlowDialect implements Dialect {
       @Override
       public void conclude() {
         new FlowAnalysis(
-                facts, defaults, new ClassPathHint(module), module.demand(), module.progress())
+                facts,
+                defaults,
+                new ClassPathHint(module),
+                new StoreSetup(module),
+                module.demand(),
+                module.progress())
             .run();
         unread.finish();
       }

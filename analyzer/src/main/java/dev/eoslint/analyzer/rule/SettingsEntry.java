@@ -63,4 +63,10 @@ public final class SettingsEntry {
   private static String lastName(String dotted) {
     return dotted.substring(dotted.lastIndexOf('.') + 1);
   }
+
+  /** Returns that entry as code. */
+  public static Remedy.Snippet snippetOf(Effect effect) {
+    String all = of(effect);
+    return new Remedy.Snippet("yaml", all.substring(all.indexOf("effects: [")));
+  }
 }

@@ -13,7 +13,7 @@ import java.util.List;
  */
 record Compensations(List<RetryContext.Compensation> all) {
   private static final String MOVE =
-      "If the catch block undoes the request, move that to where the retries have ended, such as the handler of dead letters. Otherwise a key has the retry dropped after the request was undone. Only then: ";
+      "If the catch block undoes the request, first move that to the handler of dead letters, since a key would have the retry of an undone request dropped. Then send an idempotency key that the receiver deduplicates on.";
 
   static Compensations of(KafkaApplication application) {
     return new Compensations(
@@ -36,9 +36,7 @@ record Compensations(List<RetryContext.Compensation> all) {
         && all.stream().noneMatch(each -> each.request().site().equals(problem.site()))) {
       return problem;
     }
-    Problem advised =
-        problem.withFix(
-            MOVE + Character.toLowerCase(problem.fix().charAt(0)) + problem.fix().substring(1));
+    Problem advised = problem.withFix(MOVE);
     // While each attempt makes the request anew, which is reported, each has to undo its own.
     // Two requests of a general client, such as a RestTemplate, may well go to different services.
     return !undone.isEmpty()

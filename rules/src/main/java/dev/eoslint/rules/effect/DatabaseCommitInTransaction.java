@@ -74,9 +74,14 @@ public final class DatabaseCommitInTransaction implements Rule {
   private static Problem problem(
       DatabaseCommit commit, TransactionScope transaction, KafkaApplication application) {
     List<Effect> writes = leftOver(commit, transaction);
-    EffectFixes fixes = EffectFixes.at(writes.get(0).site(), transaction, application);
+    String insert =
+        "Key the row by the %s id, and insert it with ON CONFLICT DO NOTHING or MERGE (in MySQL, ON DUPLICATE KEY UPDATE)."
+            .formatted(
+                EffectFixes.in(transaction, application)
+                    .keyAt(writes.get(0).site(), writes.get(0).path())
+                    .subject());
     Problem problem =
-        (commit.inside() ? beforeKafka(commit, fixes) : afterKafka(commit, fixes))
+        (commit.inside() ? beforeKafka(commit, insert) : afterKafka(commit, insert))
             .withRelated(transaction.begin(), transaction.kind().phrase())
             .withPath(commit.path());
     for (Effect write : writes) {
@@ -85,7 +90,7 @@ public final class DatabaseCommitInTransaction implements Rule {
     return problem;
   }
 
-  private static Problem beforeKafka(DatabaseCommit commit, EffectFixes fixes) {
+  private static Problem beforeKafka(DatabaseCommit commit, String insert) {
     return Problem.at(
             commit.site(),
             "'%s' commits a plain INSERT before the Kafka transaction commits."
@@ -93,16 +98,16 @@ public final class DatabaseCommitInTransaction implements Rule {
         .withWhy(
             "If Kafka then aborts, the row stays, and the retry inserts a second row or fails on"
                 + " the first.")
-        .withFix(fixes.ofPlainInsert() + " Send to Kafka even if the row exists.");
+        .withFix(insert + " Send to Kafka even if the row exists.");
   }
 
-  private static Problem afterKafka(DatabaseCommit commit, EffectFixes fixes) {
+  private static Problem afterKafka(DatabaseCommit commit, String insert) {
     return Problem.at(
             commit.site(),
             "'%s' commits an INSERT after the Kafka transaction has committed."
                 .formatted(commit.call()))
         .withWhy(
             "A crash between the two commits loses the row, while the Kafka transaction stays committed.")
-        .withFix("Commit the database first. " + fixes.ofPlainInsert());
+        .withFix("Commit the database first. " + insert);
   }
 }

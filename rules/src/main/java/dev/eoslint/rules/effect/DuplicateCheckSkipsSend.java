@@ -3,6 +3,7 @@ package dev.eoslint.rules.effect;
 import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.EvidenceClass;
+import dev.eoslint.analyzer.model.FailureDomain;
 import dev.eoslint.analyzer.model.FlowTrait;
 import dev.eoslint.analyzer.model.GuardedSend;
 import dev.eoslint.analyzer.model.KafkaApplication;
@@ -19,6 +20,7 @@ import dev.eoslint.rules.hazard.HarmTexts;
 import dev.eoslint.rules.hazard.ProvenHarms;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -48,7 +50,45 @@ public final class DuplicateCheckSkipsSend implements Rule {
             ProvenHarm.Kind.SEND_SKIPPED,
             ProvenHarm.Kind.RETRY_THROWS,
             ProvenHarm.Kind.OTHER_OUTCOME)
-        .problems(harm -> inPipelines(harm, application));
+        .problems(harm -> inPipelines(harm, application)).stream()
+            .map(problem -> withCode(problem, application))
+            .toList();
+  }
+
+  /**
+   * Gives the duplicate check as code where a retry throws or changes its outcome, if all writes go
+   * to a relational database.
+   */
+  private static Problem withCode(Problem problem, KafkaApplication application) {
+    return application
+        .hazards(ProvenHarm.class)
+        .filter(
+            harm ->
+                harm.site().equals(problem.site())
+                    && (harm.kind() == ProvenHarm.Kind.RETRY_THROWS
+                        || harm.kind() == ProvenHarm.Kind.OTHER_OUTCOME))
+        .findFirst()
+        .flatMap(
+            harm ->
+                Optional.of(EffectFixes.forRecords(application).keyAt(harm.site(), harm.path()))
+                    .filter(
+                        key ->
+                            key.context().database().isPresent()
+                                && key.flow().stream()
+                                    .flatMap(flow -> flow.effects().stream())
+                                    .map(each -> each.effect().kind().domain())
+                                    .allMatch(
+                                        domain ->
+                                            domain == FailureDomain.RELATIONAL_DATABASE
+                                                || !domain.remembers()))
+                    .map(key -> new InboxAdvice(key, application))
+                    .map(
+                        inbox ->
+                            harm.kind() == ProvenHarm.Kind.OTHER_OUTCOME
+                                ? inbox.forOutcome()
+                                : inbox.forThrowingRetry()))
+        .map(advice -> advice.addTo(problem))
+        .orElse(problem);
   }
 
   /** Names the check and its mark, for each pipeline that makes the skipped send. */

@@ -72,9 +72,7 @@ public final class ExternalEffectInTransaction implements Rule {
           .flatMap(
               effect ->
                   EFFECTS
-                      .problem(
-                          effect,
-                          EffectFixes.at(effect.site(), /* commitsOffsets= */ false, application))
+                      .problem(effect, new EffectFixes(application, /* commitsOffsets= */ false))
                       .stream())
           .forEach(problem -> problems.add(assumedIn(transaction, problem)));
     }
@@ -120,10 +118,7 @@ public final class ExternalEffectInTransaction implements Rule {
                 effect.repetition() == Effect.Repetition.ADDS_ANOTHER_EFFECT
                     && !judged.contains(effect.site()))
         .flatMap(
-            effect ->
-                IN_CALLBACK
-                    .problem(effect, EffectFixes.forRecord(effect.site(), application))
-                    .stream());
+            effect -> IN_CALLBACK.problem(effect, EffectFixes.forRecords(application)).stream());
   }
 
   private static boolean isStartedByListener(Effect effect, Flow flow) {
@@ -148,7 +143,7 @@ public final class ExternalEffectInTransaction implements Rule {
 
   private static Optional<Problem> problem(
       Effect effect, TransactionScope transaction, KafkaApplication application) {
-    EffectFixes fixes = EffectFixes.at(effect.site(), transaction, application);
+    EffectFixes fixes = EffectFixes.in(transaction, application);
     return EFFECTS.problem(effect, fixes).filter(any -> !isReportedAtCommit(effect, transaction));
   }
 

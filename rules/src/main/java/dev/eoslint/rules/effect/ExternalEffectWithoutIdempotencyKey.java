@@ -20,7 +20,6 @@ import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
-import dev.eoslint.analyzer.rule.SettingsEntry;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.hazard.HazardText;
 import dev.eoslint.rules.hazard.ProvenHarms;
@@ -103,12 +102,7 @@ public final class ExternalEffectWithoutIdempotencyKey implements Rule {
         .map(Flow.SideEffect::effect)
         .filter(effect -> effect.site().equals(flaw.site()))
         .findFirst()
-        .map(
-            effect ->
-                flaw.withFix(
-                    EffectFixes.forRecord(effect.site(), application).of(effect)
-                        + " "
-                        + SettingsEntry.of(effect)))
+        .map(effect -> EffectFixes.forRecords(application).of(effect).addTo(flaw))
         .orElse(flaw);
   }
 
@@ -130,8 +124,7 @@ public final class ExternalEffectWithoutIdempotencyKey implements Rule {
         .flatMap(
             effect ->
                 EFFECTS
-                    .problemWithoutTransaction(
-                        effect, EffectFixes.forRecord(effect.site(), application))
+                    .problemWithoutTransaction(effect, EffectFixes.forRecords(application))
                     .map(problem -> problem.withCause(causeOf(effect, problem)))
                     .stream());
   }
@@ -170,9 +163,7 @@ public final class ExternalEffectWithoutIdempotencyKey implements Rule {
             .allMatch(
                 effect -> SideWork.of(effect).isPresent() || recordsFailure(effect, handlers));
     return saves.stream()
-        .flatMap(
-            effect ->
-                EFFECTS.problem(effect, EffectFixes.forRecord(effect.site(), application)).stream())
+        .flatMap(effect -> EFFECTS.problem(effect, EffectFixes.forRecords(application)).stream())
         .map(problem -> problem.withMitigationIf(sideWork, Mitigation.SIDE_WORK))
         .map(problem -> problem.withCause(pipeline.entry()));
   }

@@ -21,22 +21,14 @@ import java.util.Optional;
 public record RepeatedEffects(String where, String cause) {
 
   /** Returns the problem of an effect that is unguarded, or guarded only in another system. */
-  public Optional<Problem> problem(Effect effect) {
-    return problem(effect, EffectFixes.FOR_RECORD);
-  }
-
   Optional<Problem> problem(Effect effect, EffectFixes fixes) {
     Optional<Problem> problem =
         effect.isUnguarded() ? Optional.of(unguarded(effect)) : guardedElsewhere(effect);
-    return problem.map(found -> found.withFix(fixes.of(effect)));
+    return problem.map(found -> fixes.of(effect).addTo(found));
   }
 
   /** Returns the same for code outside of Kafka transactions, where less may be at stake. */
-  public Optional<Problem> problemWithoutTransaction(Effect effect) {
-    return problemWithoutTransaction(effect, EffectFixes.FOR_RECORD);
-  }
-
-  Optional<Problem> problemWithoutTransaction(Effect effect, EffectFixes fixes) {
+  public Optional<Problem> problemWithoutTransaction(Effect effect, EffectFixes fixes) {
     return problem(effect, fixes)
         .map(
             problem ->

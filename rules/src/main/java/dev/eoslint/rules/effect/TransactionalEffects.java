@@ -8,7 +8,6 @@ import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.IdempotencyEvidence.Kind;
 import dev.eoslint.analyzer.rule.BusinessCalls;
 import dev.eoslint.analyzer.rule.Problem;
-import dev.eoslint.analyzer.rule.SettingsEntry;
 import dev.eoslint.analyzer.rule.Severity;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -18,11 +17,7 @@ import java.util.stream.Stream;
  * and exactly-once topologies share it.
  */
 public record TransactionalEffects(RepeatedEffects wording) {
-  public Optional<Problem> problem(Effect effect) {
-    return problem(effect, EffectFixes.FOR_RECORD);
-  }
-
-  Optional<Problem> problem(Effect effect, EffectFixes fixes) {
+  public Optional<Problem> problem(Effect effect, EffectFixes fixes) {
     if (effect.repetition() == Effect.Repetition.READS_ONLY) {
       return Optional.empty();
     } else if (effect.basis() == Basis.UNKNOWN_ROW) {
@@ -33,8 +28,12 @@ public record TransactionalEffects(RepeatedEffects wording) {
             ? guarded(effect, fixes)
             : effect.isUnguarded() ? wording.problem(effect, fixes) : unproven(effect, fixes);
     return problem
-        .map(found -> weighed(found, effect).withFix(found.fix() + " " + SettingsEntry.of(effect)))
-        .or(() -> Optional.of(effect).filter(Effect::failsOnRetry).map(this::rejectedRetry));
+        .map(found -> weighed(found, effect))
+        .or(
+            () ->
+                Optional.of(effect)
+                    .filter(Effect::failsOnRetry)
+                    .map(insert -> fixes.ofRejectedInsert(insert).addTo(rejectedRetry(insert))));
   }
 
   /**
@@ -95,8 +94,7 @@ public record TransactionalEffects(RepeatedEffects wording) {
                         .orElse(" and ends in the error handler.")
                     + handler
                         .map(it -> " " + RepeatedEffects.capitalised(it.description()) + ".")
-                        .orElse(""))
-            .withFix(EffectFixes.ofRejectedInsert(insert));
+                        .orElse(""));
     return RepeatedEffects.explained(
         lost.isPresent() ? problem : problem.withSeverity(Severity.INFO),
         insert,
@@ -135,13 +133,13 @@ public record TransactionalEffects(RepeatedEffects wording) {
         .map(
             found ->
                 RepeatedEffects.explained(
-                        Problem.at(
-                                effect.site(),
-                                wording.message(RepeatedEffects.subject(effect), effect, fault))
-                            .withWhy("%s, and %s.".formatted(wording.cause(), found.description())),
-                        effect,
-                        effect.evidence())
-                    .withFix(fixes.besideCheck(effect)));
+                    Problem.at(
+                            effect.site(),
+                            wording.message(RepeatedEffects.subject(effect), effect, fault))
+                        .withWhy("%s, and %s.".formatted(wording.cause(), found.description())),
+                    effect,
+                    effect.evidence()))
+        .map(problem -> fixes.besideCheck(effect).addTo(problem));
   }
 
   private Optional<Problem> unproven(Effect effect, EffectFixes fixes) {
@@ -167,8 +165,8 @@ public record TransactionalEffects(RepeatedEffects wording) {
                             .formatted(flaw, wording.cause(), assumption)))
         .map(
             problem ->
-                RepeatedEffects.explained(problem, effect, effect.evidence())
-                    .withFix(remedy(effect, fixes)));
+                remedy(effect, fixes)
+                    .addTo(RepeatedEffects.explained(problem, effect, effect.evidence())));
   }
 
   private static Optional<String> assumption(Basis basis) {
@@ -192,13 +190,14 @@ public record TransactionalEffects(RepeatedEffects wording) {
         });
   }
 
-  private static String remedy(Effect effect, EffectFixes fixes) {
-    if (effect.kind() == EffectKind.SQL && effect.basis() == Basis.UNKNOWN_SCHEMA) {
-      return fixes.ofPlainInsert();
+  private static Advice remedy(Effect effect, EffectFixes fixes) {
+    if (!effect.kind().isRequest()
+        && (effect.basis() == Basis.UNKNOWN_EFFECT || effect.basis() == Basis.SEEMS_REPEATABLE)) {
+      return EffectFixes.ofUnreadWrite(effect);
     }
     return effect.kind() == EffectKind.REMOTE_CALL
             || (effect.kind() == EffectKind.SQL && effect.basis() == Basis.UNKNOWN_CODE)
-        ? fixes.ofUnknownCall()
+        ? fixes.ofUnknownCall(effect)
         : fixes.of(effect);
   }
 }

@@ -11,6 +11,7 @@ import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.rules.effect.EffectFixes;
 import dev.eoslint.rules.effect.RepeatedEffects;
 import dev.eoslint.rules.effect.TransactionalEffects;
 import java.util.ArrayList;
@@ -44,6 +45,7 @@ public final class StreamsExternalEffect implements Rule {
   @Override
   public List<Problem> judge(KafkaApplication application) {
     List<Problem> problems = new ArrayList<>();
+    EffectFixes fixes = EffectFixes.forRecords(application);
     for (TopologyStep step : application.streams().steps()) {
       Optional<Setting> exactlyOnce = Streams.exactlyOnceIn(step.module(), application);
       RepeatedEffects effects =
@@ -55,8 +57,8 @@ public final class StreamsExternalEffect implements Rule {
           .flatMap(
               effect ->
                   (exactlyOnce.isPresent()
-                          ? new TransactionalEffects(effects).problem(effect)
-                          : effects.problemWithoutTransaction(effect))
+                          ? new TransactionalEffects(effects).problem(effect, fixes)
+                          : effects.problemWithoutTransaction(effect, fixes))
                       .stream())
           .map(problem -> problem.withRelated(step.entry(), "runs for each record"))
           .map(

@@ -37,6 +37,11 @@ final class AgreementTest {
             .toList();
     if (idiom.retry() == Retry.HARMLESS) {
       assertThat(warnings).as("the warnings on the harmless %s", idiom).isEmpty();
+      if (!idiom.text("pasted").isEmpty() && idiom.text("unchecked").isEmpty()) {
+        assertThat(result.coverage().mainChecks().unchecked())
+            .as("what is not checked in %s", idiom)
+            .isEmpty();
+      }
       return;
     }
     assertThat(idiom.text("advised")).as("the advice for the harmful %s", idiom).isEmpty();

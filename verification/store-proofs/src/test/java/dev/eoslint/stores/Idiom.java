@@ -38,8 +38,16 @@ record Idiom(String name, Parts parts) {
             entry -> new Idiom(prefix + entry.getKey(), shared.with((Map<?, ?>) entry.getValue())));
   }
 
-  /** Writes its service, in which a send follows the code unless that has one. */
+  /** Writes its service, with the fix of its finding if it asks for that. */
   Project write(Path root) throws IOException {
+    Project original = writeAsItIs(root);
+    return text("pasted").isEmpty()
+        ? original
+        : new Idiom(name, PastedFix.appliedTo(original)).writeAsItIs(root);
+  }
+
+  /** Writes the service, in which a send follows the code unless that has one. */
+  private Project writeAsItIs(Path root) throws IOException {
     Project project = new Project(parts, SpringBootVersion.getVersion(), root);
     String code = text("code").strip();
     String send = Project.mentions(code, "kafka") ? "" : "\nkafka.send(\"out\", event.account());";

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.pipeline.evidence;
 
 import dev.eoslint.analyzer.checker.Violation;
 import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.dialect.effect.call.StoreSetup;
 import dev.eoslint.analyzer.facts.CallMeanings;
 import dev.eoslint.analyzer.facts.CallMeanings.Place;
 import dev.eoslint.analyzer.facts.Event;
@@ -31,11 +32,11 @@ import java.util.Optional;
  * evidence for its verdict. Each comes with what the model checker has found: whether it can be
  * lost or repeated, and which duplicate check guards it.
  */
-public record Effects(FlowCode code, Search search, FlowFacts flows) {
+public record Effects(FlowCode code, Search search, FlowFacts flows, StoreSetup stores) {
 
   public void addTo(FlowFact flow) {
     if (!code.onlyProduces()) {
-      flow.retriesIn(new RetrySurvey(code, search).find());
+      flow.retriesIn(new RetrySurvey(code, search).find(new FixSurvey(code, stores).find()));
     }
     if (code.isTransactional()) {
       new LateMarks(code, search).addTo(flows);

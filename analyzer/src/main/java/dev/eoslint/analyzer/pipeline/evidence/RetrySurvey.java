@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.FixContext;
 import dev.eoslint.analyzer.model.RetryContext;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.pipeline.program.Accesses;
@@ -29,7 +30,7 @@ record RetrySurvey(FlowCode code, Search search) {
     }
   }
 
-  RetryContext find() {
+  RetryContext find(FixContext names) {
     List<Call> adding =
         code.events(event -> event.what() instanceof Event.Judged)
             .flatMap(
@@ -50,7 +51,8 @@ record RetrySurvey(FlowCode code, Search search) {
             .flatMap(RetrySurvey::handlersInLoop)
             .distinct()
             .toList(),
-        removals());
+        removals(),
+        names);
   }
 
   private static Stream<RetryContext.Compensation> compensationsOf(Call request, List<Call> all) {

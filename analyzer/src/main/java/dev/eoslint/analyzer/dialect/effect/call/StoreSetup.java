@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.engine.spi.CallObserver;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
+import dev.eoslint.analyzer.model.FixContext.SqlDialect;
 import dev.eoslint.analyzer.source.Deferred;
 import dev.eoslint.analyzer.source.FileKind;
 import java.util.HashMap;
@@ -21,7 +22,7 @@ public final class StoreSetup implements CallObserver {
 
   private final ModuleContext module;
   private final Map<LibraryName, Boolean> known = new HashMap<>();
-  private final Deferred<Boolean> postgresql = new Deferred<>(this::findPostgresql);
+  private final Deferred<SqlDialect> dialect = new Deferred<>(this::findDialect);
 
   public StoreSetup(ModuleContext module) {
     this.module = module;
@@ -32,8 +33,16 @@ public final class StoreSetup implements CallObserver {
     return call.engine().semantics(StoreSetup.class).stream().anyMatch(fact);
   }
 
+  public SqlDialect dialect() {
+    return dialect.get();
+  }
+
   boolean isPostgresql() {
-    return postgresql.get();
+    return dialect() == SqlDialect.POSTGRESQL;
+  }
+
+  public boolean hasSpringDataJpa() {
+    return dataModules().anyMatch("jpa"::equals);
   }
 
   boolean refusesStatementsAfterFailure() {
@@ -114,12 +123,23 @@ public final class StoreSetup implements CallObserver {
     return !module.configurations().springEnvironment().complete();
   }
 
-  private boolean findPostgresql() {
+  private SqlDialect findDialect() {
     Set<String> drivers =
         settings().flatMap(LibraryName.JDBC_URL::partsOf).collect(Collectors.toSet());
-    return drivers.isEmpty()
+    if (drivers.isEmpty()
         ? module.dependencies().contains("org.postgresql:postgresql")
-        : drivers.equals(Set.of("postgresql"));
+        : drivers.equals(Set.of("postgresql"))) {
+      return SqlDialect.POSTGRESQL;
+    }
+    boolean mysql =
+        drivers.isEmpty()
+            ? Stream.of(
+                    "com.mysql:mysql-connector-j",
+                    "mysql:mysql-connector-java",
+                    "org.mariadb.jdbc:mariadb-java-client")
+                .anyMatch(module.dependencies()::contains)
+            : Set.of("mysql", "mariadb").containsAll(drivers);
+    return mysql ? SqlDialect.MYSQL : SqlDialect.OTHER;
   }
 
   private Optional<KafkaVersion> boot() {

@@ -70,10 +70,8 @@ record RepositoryType(
     boolean plain =
         store.isEmpty()
             && base.name().startsWith(COMMON)
-            && entity
-                .flatMap(JavaType::symbol)
-                .filter(type -> type.declaration().annotation("RedisHash").isEmpty())
-                .isPresent();
+            && entity.flatMap(JavaType::symbol).isPresent();
+
     return plain
         ? call.engine().semantics(StoreSetup.class).stream()
             .map(StoreSetup::clientOfPlainRepositories)

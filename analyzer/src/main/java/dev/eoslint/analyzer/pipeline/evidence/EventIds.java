@@ -1,0 +1,163 @@
+package dev.eoslint.analyzer.pipeline.evidence;
+
+import dev.eoslint.analyzer.engine.query.CallStack;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Statement;
+import dev.eoslint.analyzer.ir.TypeDeclaration;
+import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.knowledge.names.Guess;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Spells the id of the consumed record with the variables of the user's code.
+ *
+ * @param entry the method that receives the record
+ * @param copiesRecord whether a retry gets a copy of the record, so that its offset is no id
+ */
+record EventIds(MethodSymbol entry, boolean copiesRecord) {
+  private static final String RECORD = "ConsumerRecord";
+
+  /** Returns the expression for a place in the receiving method. */
+  Optional<String> inEntry(Site place) {
+    return idAmong(receivedAt(place), entry.owner());
+  }
+
+  /**
+   * Returns the expression in a method that the entry calls at {@code place}. Only a parameter of a
+   * received type counts, since another may be an outgoing event with an id of its own.
+   */
+  Optional<String> inCallee(MethodSymbol callee, Site place) {
+    Set<String> received =
+        receivedAt(place).stream()
+            .map(each -> entry.owner().resolve(each.type()))
+            .flatMap(type -> Stream.concat(Stream.of(type), type.arguments().stream()))
+            .map(JavaType::name)
+            .collect(Collectors.toSet());
+    return idAmong(
+        callee.declaration().parameters().stream()
+            .filter(
+                each ->
+                    isId(each.name())
+                        || received.contains(callee.owner().resolve(each.type()).name()))
+            .toList(),
+        callee.owner());
+  }
+
+  /** Returns whether a loop runs over the records of a batch or a poll. */
+  boolean isOverRecords(Statement.Loop loop) {
+    return loop.element()
+            .filter(each -> entry.owner().resolve(each.type()).simpleName().equals(RECORD))
+            .isPresent()
+        || (entry.declaration().site().contains(loop.site())
+            && loop.iterable()
+                .filter(all -> mentionsAny(Stream.of(all), entry.declaration().parameters()))
+                .isPresent());
+  }
+
+  /**
+   * Returns the parameters, the elements of their batch, and the local variables that are parsed
+   * from those.
+   */
+  private List<Variable> receivedAt(Site place) {
+    List<Variable> received = new ArrayList<>(entry.declaration().parameters());
+    CallStack.partsOf(entry, Statement.Loop.class)
+        .filter(loop -> loop.site().contains(place) && isOverRecords(loop))
+        .forEach(loop -> loop.element().ifPresent(received::add));
+    CallStack.partsOf(entry, Statement.Block.class)
+        .filter(block -> block.site().contains(place))
+        .flatMap(
+            block -> block.statements().stream().takeWhile(each -> !each.site().contains(place)))
+        .flatMap(
+            each ->
+                each instanceof Statement.LocalVariables locals
+                    ? locals.variables().stream()
+                    : Stream.empty())
+        .filter(local -> isParsed(local, received))
+        .forEachOrdered(received::add);
+    return received;
+  }
+
+  private static boolean isParsed(Variable local, List<Variable> received) {
+    return local.initialiser().orElse(null) instanceof Expression.Call call
+        && Set.of("readValue", "fromJson", "parseObject", "parseFrom").contains(call.name())
+        && mentionsAny(call.arguments().stream().map(EventIds::startOf), received);
+  }
+
+  private static boolean mentionsAny(Stream<Expression> code, List<Variable> variables) {
+    return code.flatMap(each -> each.variableName().stream())
+        .anyMatch(name -> variables.stream().map(Variable::name).anyMatch(name::equals));
+  }
+
+  /** Returns what a chain of calls starts with. */
+  static Expression startOf(Expression chain) {
+    Expression start = chain;
+    while (start instanceof Expression.Call call && call.scope().isPresent()) {
+      start = call.scope().get();
+    }
+    return start;
+  }
+
+  private Optional<String> idAmong(List<Variable> variables, TypeSymbol scope) {
+    return Stream.concat(
+            variables.stream()
+                .flatMap(
+                    each ->
+                        (isId(each.name())
+                                ? Optional.of(each.name())
+                                : idOf(each.name(), scope.resolve(each.type())))
+                            .stream()),
+            variables.stream()
+                .filter(
+                    each -> !copiesRecord && scope.resolve(each.type()).simpleName().equals(RECORD))
+                .map(
+                    each ->
+                        "%1$s.topic() + \"-\" + %1$s.partition() + \"-\" + %1$s.offset()"
+                            .formatted(each.name())))
+        .findFirst();
+  }
+
+  private static Optional<String> idOf(String value, JavaType type) {
+    if (type.simpleName().equals(RECORD) && type.arguments().size() == 2) {
+      return idOf(value + ".value()", type.arguments().get(1));
+    } else if (type.is("org.springframework.messaging.Message") && type.arguments().size() == 1) {
+      return idOf(value + ".getPayload()", type.arguments().get(0));
+    }
+    return type.declaration().or(type::generated).filter(any -> type.arrayDepth() == 0).stream()
+        .flatMap(payload -> payload.lineage().stream())
+        .flatMap(owner -> accessorsIn(owner.declaration()))
+        .findFirst()
+        .map(accessor -> value + "." + accessor);
+  }
+
+  private static Stream<String> accessorsIn(TypeDeclaration type) {
+    return Stream.of(
+            type.recordComponents().stream()
+                .map(Variable::name)
+                .filter(EventIds::isId)
+                .map(name -> name + "()"),
+            type.methods().stream()
+                .filter(method -> method.parameters().isEmpty() && isId(method.name()))
+                .map(method -> method.name() + "()"),
+            type.fields().stream()
+                .filter(
+                    field ->
+                        !field.isStatic()
+                            && isId(field.name())
+                            && field.modifiers().contains("public"))
+                .map(Variable::name))
+        .flatMap(each -> each);
+  }
+
+  private static boolean isId(String name) {
+    return Guess.EVENT_ID.matches(name);
+  }
+}

@@ -1,0 +1,219 @@
+package dev.eoslint.analyzer.pipeline.evidence;
+
+import dev.eoslint.analyzer.dialect.effect.call.StoreSetup;
+import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.query.CallStack;
+import dev.eoslint.analyzer.engine.query.Syntax;
+import dev.eoslint.analyzer.facts.CallMeanings;
+import dev.eoslint.analyzer.facts.CallMeanings.Place;
+import dev.eoslint.analyzer.facts.Event;
+import dev.eoslint.analyzer.facts.TransactionBoundary;
+import dev.eoslint.analyzer.facts.Transactions;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Statement;
+import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.model.CallStep;
+import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.EffectKind;
+import dev.eoslint.analyzer.model.FailureDomain;
+import dev.eoslint.analyzer.model.FixContext;
+import dev.eoslint.analyzer.model.FixContext.SqlClient;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.pipeline.program.Accesses;
+import dev.eoslint.analyzer.pipeline.program.FlowCode;
+import dev.eoslint.analyzer.symbols.ConstantTexts;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds the {@link FixContext} of a flow. */
+record FixSurvey(FlowCode code, StoreSetup stores) {
+  private static final Map<String, SqlClient> CLIENTS =
+      Map.of(
+          "JdbcTemplate",
+          SqlClient.JDBC_TEMPLATE,
+          "JdbcOperations",
+          SqlClient.JDBC_TEMPLATE,
+          "JdbcClient",
+          SqlClient.JDBC_CLIENT,
+          "DSLContext",
+          SqlClient.JOOQ,
+          "EntityManager",
+          SqlClient.ENTITY_MANAGER);
+
+  FixContext find() {
+    Site declaration = code.flow().origin().declaration();
+    List<Event> work =
+        code.events(event -> event.isWorkOrUnseenWork() || event.what() instanceof Event.Judged)
+            .filter(event -> wayTo(event).anyMatch(declaration::contains))
+            .toList();
+    return work.stream()
+        .findFirst()
+        .flatMap(first -> Syntax.methodAround(placeInEntry(first), first.frame()))
+        .map(entry -> of(entry, work))
+        .orElse(FixContext.NONE);
+  }
+
+  private FixContext of(MethodSymbol entry, List<Event> work) {
+    EventIds ids = new EventIds(entry, code.trace().handling().retriesCopies());
+    Map<Place, FixContext.Call> calls = new LinkedHashMap<>();
+    List<Event> relational = new ArrayList<>();
+    Event first = work.get(work.size() - 1);
+    for (Event event : work) {
+      for (Effect effect : Accesses.effectOf(event).stream().toList()) {
+        if (effect.kind().domain() == FailureDomain.RELATIONAL_DATABASE) {
+          relational.add(event);
+        }
+        if (effect.repetition() != Effect.Repetition.READS_ONLY
+            && effect.repetition() != Effect.Repetition.SAME_END_STATE) {
+          first = calls.isEmpty() ? event : first;
+          calls.computeIfAbsent(
+              Place.of(event.site(), event.frame()), place -> callOf(effect, event, ids));
+        }
+      }
+    }
+    return new FixContext(
+        ids.inEntry(placeInEntry(first)),
+        relational.stream()
+            .findFirst()
+            .or(() -> work.stream().findFirst().filter(any -> changesEntity()))
+            .map(access -> database(entry, access)),
+        List.copyOf(calls.values()));
+  }
+
+  /** Returns whether dirty checking writes a row, which makes no event. */
+  private boolean changesEntity() {
+    CallMeanings meanings = code.trace().meanings();
+    return meanings
+        .accesses()
+        .flatMap(place -> meanings.writeAt(place).stream())
+        .anyMatch(write -> write.store().startsWith(FailureDomain.RELATIONAL_DATABASE.name()));
+  }
+
+  private static Stream<Site> wayTo(Event event) {
+    return Stream.concat(
+        event.frame().path().stream().map(CallStep::site), Stream.of(event.site()));
+  }
+
+  private Site placeInEntry(Event event) {
+    return wayTo(event)
+        .filter(code.flow().origin().declaration()::contains)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private FixContext.Call callOf(Effect effect, Event event, EventIds ids) {
+    Site site = event.site();
+    Frame frame = event.frame();
+    Optional<String> receiver =
+        Syntax.receiverAt(site, frame).map(EventIds::startOf).flatMap(Expression::variableName);
+    Optional<TypeSymbol> client =
+        receiver.flatMap(frame.type()::fieldInScope).flatMap(field -> field.type().symbol());
+    return new FixContext.Call(
+        effect,
+        Syntax.methodAround(site, frame)
+            .flatMap(
+                method ->
+                    method.equals(ids.entry())
+                        ? ids.inEntry(site)
+                        : ids.inCallee(method, placeInEntry(event))),
+        receiver,
+        Syntax.argumentsAt(site, frame).findFirst().flatMap(Expression::variableName),
+        isInLoop(event, ids),
+        effect.kind() == EffectKind.DOCUMENT && client.filter(FixSurvey::expires).isPresent(),
+        effect.kind() == EffectKind.HTTP
+            && client.stream()
+                .flatMap(
+                    type ->
+                        type.declaredMethods()
+                            .flatMap(
+                                method -> type.annotationTypes(method.declaration().annotations())))
+                .anyMatch(name -> name.startsWith("org.springframework.web.")));
+  }
+
+  private static boolean isInLoop(Event event, EventIds ids) {
+    return event.frame().iterations().stream()
+        .filter(
+            round ->
+                round
+                    .element()
+                    .filter(type -> type.simpleName().equals("ConsumerRecord"))
+                    .isEmpty())
+        .anyMatch(
+            round ->
+                CallStack.partsOf(ids.entry(), Statement.Loop.class)
+                    .noneMatch(
+                        loop -> loop.site().equals(round.loop()) && ids.isOverRecords(loop)));
+  }
+
+  /** Returns whether the objects of a repository are Redis hashes with a time to live. */
+  private static boolean expires(TypeSymbol repository) {
+    return repository.superTypes().stream()
+        .flatMap(base -> base.arguments().stream())
+        .flatMap(entity -> entity.symbol().stream())
+        .map(TypeSymbol::declaration)
+        .anyMatch(
+            entity ->
+                entity
+                        .annotation("RedisHash")
+                        .flatMap(hash -> hash.member("timeToLive"))
+                        .isPresent()
+                    || entity.fields().stream()
+                        .anyMatch(field -> field.hasAnnotation("TimeToLive")));
+  }
+
+  /**
+   * Takes the client that the receiving class has, or else one that Spring can inject and that
+   * joins the transaction of the access.
+   */
+  private FixContext.Database database(MethodSymbol entry, Event access) {
+    TypeSymbol owner = entry.owner();
+    boolean ofSpring =
+        owner
+                .annotationTypes(entry.declaration().annotations())
+                .anyMatch(name -> name.startsWith("org.springframework.kafka."))
+            && !code.trace().meanings().isLazy(Place.of(access.site(), access.frame()));
+    Optional<Variable> field = clientIn(owner);
+    TypeSymbol caller = access.frame().type();
+    SqlClient injected =
+        clientIn(caller)
+            .map(each -> kindOf(each, caller))
+            .orElse(stores.hasSpringDataJpa() ? SqlClient.ENTITY_MANAGER : SqlClient.JDBC_TEMPLATE);
+    Optional<Site> opened =
+        Transactions.around(access.frame()).database().map(TransactionBoundary::site);
+    Optional<String> named =
+        access.frame().entered().stream()
+            .flatMap(
+                method ->
+                    method
+                        .annotationsWithOwner()
+                        .filter(each -> opened.equals(Optional.of(each.site())))
+                        .flatMap(
+                            each ->
+                                Stream.of("value", "transactionManager")
+                                    .flatMap(member -> each.member(member).stream()))
+                        .flatMap(name -> ConstantTexts.of(name, method.owner()).stream()))
+            .findFirst();
+    return new FixContext.Database(
+        stores.dialect(),
+        field.map(each -> kindOf(each, owner)).orElse(ofSpring ? injected : SqlClient.OTHER),
+        field.map(Variable::name),
+        entry.annotationsWithOwner().anyMatch(each -> opened.equals(Optional.of(each.site()))),
+        Optional.of(named.orElse("transactionManager")).filter(any -> ofSpring));
+  }
+
+  private static Optional<Variable> clientIn(TypeSymbol type) {
+    return type.declaration().fields().stream()
+        .filter(field -> kindOf(field, type) != SqlClient.OTHER)
+        .findFirst();
+  }
+
+  private static SqlClient kindOf(Variable field, TypeSymbol owner) {
+    return CLIENTS.getOrDefault(owner.resolve(field.type()).simpleName(), SqlClient.OTHER);
+  }
+}

@@ -1,0 +1,117 @@
+package dev.eoslint.rules.effect;
+
+import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.FixContext;
+import dev.eoslint.analyzer.model.Flow;
+import dev.eoslint.analyzer.rule.Remedy;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Spells the key by which a store or a receiver recognizes a retry. It starts with the name of the
+ * listener, since two listeners may get the same event.
+ *
+ * @param flow the flow that makes the call, if it is known and only runs for consumed records
+ * @param ofRecord whether the call always runs for a consumed record, unlike one of an endpoint or
+ *     a job
+ */
+record EventKey(Optional<Flow> flow, boolean ofRecord) {
+
+  FixContext context() {
+    return flow.map(known -> known.review().retries().code()).orElse(FixContext.NONE);
+  }
+
+  /** Returns what the key identifies, as a noun. */
+  String subject() {
+    return ofRecord ? "event" : "operation";
+  }
+
+  Optional<FixContext.Call> callOf(Effect effect) {
+    return context().calls().stream()
+        .filter(call -> call.effect().site().equals(effect.site()))
+        .findFirst();
+  }
+
+  /** Returns the expression for the method that receives the record. */
+  String inEntry() {
+    return prefixed("", context().eventId().orElseGet(this::blank));
+  }
+
+  /**
+   * Returns the expression for the mark of one call, which must differ from that of the database
+   * writes.
+   */
+  String ofMark(Effect effect) {
+    return prefixed(effect.kind().name().toLowerCase(Locale.ROOT) + ":", idAt(effect))
+        + suffixOf(effect);
+  }
+
+  /** Returns the expression for the method of a call. */
+  String at(Effect effect) {
+    return prefixed("", idAt(effect)) + suffixOf(effect);
+  }
+
+  /** Returns a sentence on which id to take, for a fix without code. */
+  String choice(Effect effect) {
+    return "Use %s%s."
+        .formatted(
+            context().eventId().filter(id -> !id.contains("+")).orElseGet(this::description),
+            partOf(effect).map(", with a suffix for each %s"::formatted).orElse(""));
+  }
+
+  /** Returns the cause that the findings of this flow share. */
+  Optional<Remedy.Cause> cause(String fault) {
+    return flow.map(
+        known ->
+            new Remedy.Cause(known.entry(), "'%s' %s.".formatted(known.origin().name(), fault)));
+  }
+
+  private String idAt(Effect effect) {
+    return callOf(effect)
+        .flatMap(FixContext.Call::eventId)
+        .or(
+            () ->
+                context()
+                    .eventId()
+                    .map(id -> effect.path().isEmpty() ? id : "<pass in %s>".formatted(id)))
+        .orElseGet(this::blank);
+  }
+
+  private String prefixed(String purpose, String id) {
+    return flow.map(known -> "\"%s:%s\" + %s".formatted(known.origin().name(), purpose, id))
+        .orElse(id);
+  }
+
+  private String suffixOf(Effect effect) {
+    return partOf(effect).map(" + \":\" + <which %s>"::formatted).orElse("");
+  }
+
+  /**
+   * Returns what else the key needs if one record makes several such calls, all but one of which
+   * would be dropped.
+   */
+  private Optional<String> partOf(Effect effect) {
+    boolean inLoop =
+        callOf(effect).filter(FixContext.Call::inLoop).isPresent() || effect.call().endsWith("All");
+    boolean several =
+        context().calls().stream().filter(call -> call.effect().kind() == effect.kind()).count()
+            > 1;
+    return inLoop
+        ? Optional.of(several ? "call and item" : "item")
+        : Optional.of("call").filter(any -> several);
+  }
+
+  private String blank() {
+    return "<" + description() + ">";
+  }
+
+  private String description() {
+    if (!ofRecord) {
+      return "a business key, or an id from the caller";
+    }
+    // A copy on a retry topic has another offset.
+    return flow.filter(known -> known.review().retries().copiesRecord()).isPresent()
+        ? "a unique id in the event"
+        : "a unique event id, or topic-partition-offset";
+  }
+}

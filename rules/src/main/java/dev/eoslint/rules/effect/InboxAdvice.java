@@ -1,0 +1,147 @@
+package dev.eoslint.rules.effect;
+
+import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
+import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.FailureDomain;
+import dev.eoslint.analyzer.model.FixContext;
+import dev.eoslint.analyzer.model.FixContext.SqlClient;
+import dev.eoslint.analyzer.model.Flow;
+import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.rule.Remedy.Snippet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Advises one duplicate check for all that a listener writes to its relational database. */
+record InboxAdvice(EventKey key, KafkaApplication application) {
+
+  /**
+   * Returns the advice for a write. If a retry would also publish another outcome, the same change
+   * settles that.
+   */
+  Advice forWrite() {
+    return (publishesOtherOutcome() ? forOutcome() : check("database writes"))
+        .under(key.cause("has no duplicate check that covers its database writes"));
+  }
+
+  Advice forThrowingRetry() {
+    return publishesOtherOutcome() ? forOutcome() : check("validation and database writes");
+  }
+
+  Advice forOutcome() {
+    return Advice.of(
+            "%s store the outcome under the event id together with the writes. For a known id, skip them and send the stored outcome again."
+                .formatted(transaction()))
+        .showing(code().flatMap(code -> code.keepingOutcome(key.inEntry())));
+  }
+
+  /** Returns the advice for a call that no receiver deduplicates, such as a mail. */
+  Advice forCallWithoutKey(Effect call) {
+    String text =
+        "Make this the last call, store the %s id after it and skip known ids, so that only a crash in between repeats it."
+            .formatted(key.subject());
+    // The call may lie outside of the transaction that an EntityManager needs, and in a class
+    // without the listener's fields.
+    Optional<Snippet> code =
+        key.context()
+            .database()
+            .map(
+                known ->
+                    known.client() == SqlClient.OTHER
+                            || (known.client() != SqlClient.ENTITY_MANAGER && call.path().isEmpty())
+                        ? known
+                        : new FixContext.Database(
+                            known.dialect(),
+                            known.manager().isPresent() ? SqlClient.JDBC_TEMPLATE : SqlClient.OTHER,
+                            Optional.empty(),
+                            known.inTransaction(),
+                            known.manager()))
+            .flatMap(known -> new InboxCode(known).after("the call", key.ofMark(call)));
+    return Advice.of(code.isPresent() ? text : text + " " + key.choice(call)).showing(code);
+  }
+
+  private Advice check(String guarded) {
+    boolean sends = key.flow().map(flow -> !flow.outputs().isEmpty()).orElse(true);
+    return Advice.of(
+            "%s store the %s id under a unique key, and skip the %s for a known id.%s"
+                .formatted(
+                    transaction(),
+                    key.subject(),
+                    guarded,
+                    sends ? " Keep Kafka sends outside that check." : ""))
+        .showing(code().map(code -> withOtherListeners(code.around(guarded, key.inEntry()))));
+  }
+
+  /** Returns the start of a sentence that says where the mark and the writes commit together. */
+  private String transaction() {
+    return key.flow()
+        .flatMap(
+            flow -> {
+              String name = flow.origin().name();
+              String method = name.substring(name.lastIndexOf('.') + 1) + "()";
+              return key.context()
+                  .database()
+                  .flatMap(
+                      database ->
+                          database.inTransaction()
+                              ? Optional.of("In " + method + ",")
+                              : database
+                                  .manager()
+                                  .map(
+                                      manager ->
+                                          "Make %s @Transactional(\"%s\"),"
+                                              .formatted(method, manager)));
+            })
+        .orElse("In one transaction of the database,");
+  }
+
+  /**
+   * Names the other listeners that make one of the same writes, since a write has one finding for
+   * all of them.
+   */
+  private Snippet withOtherListeners(Snippet code) {
+    Set<Site> writes =
+        key.flow().stream().flatMap(InboxAdvice::unguardedWritesOf).collect(Collectors.toSet());
+    String others =
+        application.flows().stream()
+            .filter(
+                flow ->
+                    key.flow().filter(own -> own.entry().equals(flow.entry())).isEmpty()
+                        && unguardedWritesOf(flow).anyMatch(writes::contains))
+            .map(flow -> flow.origin().name())
+            .distinct()
+            .sorted()
+            .collect(Collectors.joining(", "));
+    return others.isEmpty()
+        ? code
+        : new Snippet(code.language(), code.text() + "\n/* Do the same in " + others + " */");
+  }
+
+  private static Stream<Site> unguardedWritesOf(Flow flow) {
+    return flow.effects().stream()
+        .map(Flow.SideEffect::effect)
+        .filter(
+            effect ->
+                effect.kind().domain() == FailureDomain.RELATIONAL_DATABASE
+                    && effect.isUnguarded()
+                    && flow.commitsInTransaction())
+        .map(Effect::site);
+  }
+
+  private boolean publishesOtherOutcome() {
+    return application
+        .hazards(ProvenHarm.class)
+        .filter(harm -> harm.kind() == ProvenHarm.Kind.OTHER_OUTCOME)
+        .anyMatch(
+            harm ->
+                key.flow()
+                    .filter(flow -> EffectFixes.starts(flow, harm.path(), harm.site()))
+                    .isPresent());
+  }
+
+  private Optional<InboxCode> code() {
+    return key.context().database().map(InboxCode::new);
+  }
+}

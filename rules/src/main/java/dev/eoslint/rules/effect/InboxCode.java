@@ -1,0 +1,159 @@
+package dev.eoslint.rules.effect;
+
+import dev.eoslint.analyzer.model.FixContext;
+import dev.eoslint.analyzer.model.FixContext.SqlClient;
+import dev.eoslint.analyzer.rule.Remedy.Snippet;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Writes the code of a duplicate check in a relational database, for its client and dialect.
+ *
+ * <p>Source: {@code verification/store-proofs} runs each form on the real servers.
+ */
+record InboxCode(FixContext.Database database) {
+  private static final String TABLE = "CREATE TABLE processed_events (id VARCHAR(255) PRIMARY KEY)";
+  private static final String INSERT = "INSERT INTO processed_events (id) VALUES (?)";
+  private static final String SELECT = "SELECT id FROM processed_events WHERE id = ?";
+
+  /** Returns the code that stores a key, and runs {@code writes} only if it is new. */
+  Snippet around(String writes, String key) {
+    Optional<String> claim =
+        switch (database.dialect()) {
+          case POSTGRESQL -> Optional.of(INSERT + " ON CONFLICT DO NOTHING");
+          case MYSQL -> Optional.of(INSERT.replace("INSERT", "INSERT IGNORE"));
+          case OTHER -> Optional.empty();
+        };
+    if (database.client() == SqlClient.OTHER) {
+      return new Snippet(
+          "sql",
+          "-- Needs: "
+              + TABLE
+              + "\n"
+              + claim
+                  .map(sql -> sql + "; -- write only if this counts a row")
+                  .orElse(SELECT + "; -- go on only if this finds nothing\n" + INSERT + ";"));
+    }
+    return Snippet.java(
+        needs(TABLE)
+            + claim
+                .map(
+                    sql ->
+                        """
+        String mark = "%s";
+        if (%s > 0) {
+          <%s>
+        }
+        """
+                            .formatted(sql, update("mark", key), writes))
+                .orElseGet(
+                    () ->
+                        unlessKnown(key, update(quoted(INSERT), "id") + ";", "<" + writes + ">")));
+  }
+
+  /**
+   * Returns the code that skips a known key, and stores a new one after the call, so that a crash
+   * loses nothing.
+   */
+  Optional<Snippet> after(String call, String key) {
+    return inJava()
+        .map(
+            any ->
+                Snippet.java(
+                    needs(TABLE)
+                        + unlessKnown(key, "<" + call + ">", update(quoted(INSERT), "id") + ";")));
+  }
+
+  /** Returns the code that decides once, and sends the stored outcome in each attempt. */
+  Optional<Snippet> keepingOutcome(String key) {
+    return inJava()
+        .map(
+            any ->
+                Snippet.java(
+                    needs(
+                            "CREATE TABLE outcomes (id VARCHAR(255) PRIMARY KEY, outcome VARCHAR(255))")
+                        + """
+        String id = %s;
+        List<?> known = %s;
+        String outcome = known.isEmpty() ? <check, write and return the outcome> : (String) known.get(0);
+        if (known.isEmpty()) %s;
+        <send the outcome>
+        """
+                            .formatted(
+                                key,
+                                list("SELECT outcome FROM outcomes WHERE id = ?"),
+                                update(
+                                    quoted("INSERT INTO outcomes (id, outcome) VALUES (?, ?)"),
+                                    "id",
+                                    "outcome"))));
+  }
+
+  private Optional<SqlClient> inJava() {
+    return Optional.of(database.client()).filter(client -> client != SqlClient.OTHER);
+  }
+
+  private String unlessKnown(String key, String first, String second) {
+    return """
+        String id = %s;
+        if (%s.isEmpty()) {
+          %s
+          %s
+        }
+        """
+        .formatted(key, list(SELECT), first, second);
+  }
+
+  private String needs(String table) {
+    return "// Needs: "
+        + (database.field().isPresent() ? "" : "@Autowired " + declaration() + "; ")
+        + table
+        + "\n";
+  }
+
+  private String declaration() {
+    return switch (database.client()) {
+      case JDBC_TEMPLATE, OTHER -> "JdbcTemplate jdbc";
+      case JDBC_CLIENT -> "JdbcClient jdbc";
+      case JOOQ -> "DSLContext dsl";
+      case ENTITY_MANAGER -> "EntityManager em";
+    };
+  }
+
+  private String client() {
+    return database.field().orElse(declaration().substring(declaration().indexOf(' ') + 1));
+  }
+
+  private String update(String sql, String... values) {
+    String all = String.join(", ", values);
+    return client()
+        + switch (database.client()) {
+          case JDBC_TEMPLATE, OTHER -> ".update(%s, %s)".formatted(sql, all);
+          case JDBC_CLIENT -> ".sql(%s).params(%s).update()".formatted(sql, all);
+          case JOOQ -> ".execute(%s, %s)".formatted(sql, all);
+          case ENTITY_MANAGER ->
+              IntStream.range(0, values.length)
+                  .mapToObj(index -> ".setParameter(%s, %s)".formatted(index + 1, values[index]))
+                  .collect(
+                      Collectors.joining(
+                          "", ".createNativeQuery(" + sql + ")", ".executeUpdate()"));
+        };
+  }
+
+  /** Returns the call that lists the one column of a query for the variable {@code id}. */
+  private String list(String query) {
+    String sql = quoted(query);
+    return client()
+        + switch (database.client()) {
+          case JDBC_TEMPLATE, OTHER -> ".queryForList(%s, String.class, id)".formatted(sql);
+          case JDBC_CLIENT -> ".sql(%s).param(id).query(String.class).list()".formatted(sql);
+          case JOOQ -> ".fetchValues(%s, id)".formatted(sql);
+          case ENTITY_MANAGER ->
+              ".createNativeQuery(%s).setParameter(1, id).getResultList()".formatted(sql);
+        };
+  }
+
+  private static String quoted(String sql) {
+    return '"' + sql + '"';
+  }
+}

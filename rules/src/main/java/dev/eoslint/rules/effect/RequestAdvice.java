@@ -1,0 +1,62 @@
+package dev.eoslint.rules.effect;
+
+import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.FixContext;
+import java.util.Optional;
+
+/** Advises an idempotency key for a request, in the spelling of its client. */
+record RequestAdvice(EventKey key, Effect request) {
+  private static final String HEADER =
+      "Send an 'Idempotency-Key' header, and make sure that the server skips a known key.";
+
+  Advice forHttp() {
+    if (request.basis() == Effect.Basis.IGNORED_KEY) {
+      return Advice.of(
+          "Have the endpoint read the header and store the key in the same transaction as its change. For a known key, it must skip the change and give the same answer.");
+    }
+    return header()
+        .map(Advice.of(HEADER)::showingJava)
+        .orElseGet(() -> Advice.of(HEADER + " " + key.choice(request)))
+        .under(key.cause("makes HTTP requests that a retry repeats"));
+  }
+
+  private Optional<String> header() {
+    String call = request.call();
+    String arguments = "(\"Idempotency-Key\", %s)".formatted(key.at(request));
+    // Apache's HttpClient shares its name with that of the JDK, but its requests have no header().
+    if (call.equals("HttpClient.execute")) {
+      return Optional.of(
+          key.callOf(request).flatMap(FixContext.Call::argument).orElse("<request>")
+              + ".setHeader"
+              + arguments
+              + ";");
+    }
+    return switch (call.substring(0, Math.max(0, call.indexOf('.')))) {
+      case "RestTemplate", "RestOperations" ->
+          Optional.of(
+              """
+          HttpHeaders headers = new HttpHeaders(); // send them as new HttpEntity<>(body, headers)
+          headers.set%s;
+          """
+                  .formatted(arguments));
+      case "RestClient", "WebClient", "HttpClient", "OkHttpClient" ->
+          Optional.of(".header" + arguments);
+      case "HttpURLConnection" ->
+          Optional.of(
+              key.callOf(request).flatMap(FixContext.Call::receiver).orElse("<connection>")
+                  + ".setRequestProperty"
+                  + arguments
+                  + ";");
+      default ->
+          key.callOf(request)
+              .filter(FixContext.Call::mappedBySpring)
+              .map(
+                  any ->
+                      """
+          // Add to %s: @RequestHeader("Idempotency-Key") String key
+          String key = %s;
+          """
+                          .formatted(call, key.at(request)));
+    };
+  }
+}
