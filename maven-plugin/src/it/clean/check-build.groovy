@@ -5,10 +5,11 @@ def log = new File(basedir, 'build.log').readLines().findAll { !it.contains('eos
 def goal = log.findIndexOf { it.contains(':check (default) @ prices') }
 assert goal >= 0
 
-// Two lines, and then the end of the build.
+// Three lines, and then the end of the build.
 assert log[goal + 1] ==~ /\[INFO] Main checks: .*transactional-id 1 passed.*\./
-assert log[goal + 2] ==~ /\[INFO] Analyzed \d+ files \(1 in depth\) in .+ s\. Checked 1 producer.*\. No findings\./
-assert log[goal + 3].startsWith('[INFO] -----')
+assert log[goal + 2] ==~ /\[INFO] Analyzed \d+ files \(1 in depth\) in .+ s\. Checked 1 producer.*\./
+assert log[goal + 3] == '[INFO] No findings.'
+assert log[goal + 4].startsWith('[INFO] -----')
 
 def sarif = new JsonSlurper().parse(new File(basedir, 'target/eoslint/eoslint.sarif'))
 assert sarif.runs[0].results == []

@@ -33,7 +33,7 @@ assert rules('first.sarif') == rules('parallel.sarif')
 def selected = log('selected.log')
 assert selected =~ readerLine
 assert !selected.contains(writer)
-assert selected.contains(', 1 outside the selection.')
+assert selected.contains('Other parts of the project have 1 finding.')
 assert rules('selected.sarif') == ofReader
 
 def child = log('child.log')

@@ -53,7 +53,8 @@ final class FindingOwnersTest {
 
     assertThat(project.findings(GATE)).containsExactly(KEYLESS);
     assertThat(project.findings(GATE, REPAIRS)).isEmpty();
-    assertThat(project.run(GATE, REPAIRS).err()).contains(", 1 outside the selection.");
+    assertThat(project.run(GATE, REPAIRS).err())
+        .contains(". Other parts of the project have 1 finding.");
     assertThat(project.run(GATE, "--format=json", REPAIRS).out())
         .contains("\"outsideSelection\": 1");
   }
@@ -72,7 +73,7 @@ final class FindingOwnersTest {
     removeKey(project);
 
     assertThat(project.run(GATE, RENTALS + SOURCES + "Starts.java").err())
-        .contains("No findings, 1 outside the selection.");
+        .contains("No findings. Other parts of the project have 1 finding.");
   }
 
   @Test
@@ -177,7 +178,7 @@ final class FindingOwnersTest {
     assertThat(project.findings(GATE, REPAIRS)).containsExactly(uncommitted);
     assertThat(project.findings(GATE, RENTALS, "backend/maps")).isEmpty();
     assertThat(project.run(GATE, RENTALS, "backend/maps").err())
-        .contains("1 outside the selection");
+        .contains("Other parts of the project have 1 finding");
   }
 
   @Test

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.lint.RuleGroup;
 import dev.eoslint.analyzer.lint.SettingsFile;
 import dev.eoslint.analyzer.rule.RuleDescription;
 import dev.eoslint.analyzer.source.path.FileNames;
+import dev.eoslint.reports.FixCode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -18,8 +19,8 @@ import org.eclipse.lsp4j.Position;
 import org.eclipse.lsp4j.Range;
 
 /**
- * Explains the rule of a finding, and a rule or group that a suppression or the settings file
- * names.
+ * Shows the code of a finding's fix, and explains its rule, and a rule or group that a suppression
+ * or the settings file names.
  */
 final class Hovers {
 
@@ -37,13 +38,19 @@ final class Hovers {
   }
 
   Optional<Hover> at(Path file, Position position, Analyses analyses) {
-    Stream<String> ofFindings =
+    List<Marker> markers =
         analyses.of(file).stream()
             .flatMap(findings -> findings.in(file, documents).stream())
             .filter(marker -> marker.meets(new Range(position, position)))
-            .map(Marker::code);
-    String text =
-        Stream.concat(ofFindings, nameAt(file, position).stream())
+            .toList();
+    Stream<String> fixes =
+        markers.stream()
+            .flatMap(marker -> marker.origin().stream())
+            .flatMap(origin -> origin.finding().remedy().snippet().stream())
+            .distinct()
+            .map(snippet -> "**Fix**\n\n" + FixCode.fenced(snippet));
+    Stream<String> rules =
+        Stream.concat(markers.stream().map(Marker::code), nameAt(file, position).stream())
             .distinct()
             .flatMap(
                 name ->
@@ -51,8 +58,8 @@ final class Hovers {
                         .find(name)
                         .map(Hovers::explanation)
                         .or(() -> catalogue.findGroup(name).map(Hovers::members))
-                        .stream())
-            .collect(Collectors.joining("\n\n---\n\n"));
+                        .stream());
+    String text = Stream.concat(fixes, rules).collect(Collectors.joining("\n\n---\n\n"));
     return text.isEmpty()
         ? Optional.empty()
         : Optional.of(new Hover(new MarkupContent(markupKind, text)));

@@ -10,6 +10,7 @@ import dev.eoslint.reports.cache.ResultCache;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -187,7 +188,10 @@ public final class CheckMojo extends GateMojo {
     if (seesAll) {
       targets.print(check, options, console);
     }
-    LoggedEntries logged = new LoggedEntries(build.stateOfExecution("logged", new HashSet<>()));
+    LoggedEntries logged =
+        new LoggedEntries(
+            build.stateOfExecution("logged", new HashSet<>()),
+            build.stateOfExecution("standIns", new HashMap<>()));
     ModuleLog.print(
         logged.takeNew(check.get(new GoalOutput.Findings(project.getId()))),
         getLog(),

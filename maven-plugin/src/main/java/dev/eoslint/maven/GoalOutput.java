@@ -71,7 +71,7 @@ sealed interface GoalOutput {
 
     @Override
     public void render(BuildAnalysis analysis, Transcript to) throws MojoExecutionException {
-      LintResult result = analysis.reportedBy(module);
+      LintResult result = judged(analysis);
       try {
         new ModuleVerdict(result, options.failOn(), failOnIncomplete, options.failOnGaps())
             .pronounce(
@@ -81,6 +81,19 @@ sealed interface GoalOutput {
       } catch (MojoFailureException failure) {
         to.add(MESSAGE, ModuleLog.withPrefix(String.valueOf(failure.getMessage()), goalPrefix));
       }
+    }
+
+    /**
+     * Returns what the module reports, or what the build does if only stale baseline entries fail
+     * the module. They must not displace the new findings of the modules that Maven then skips.
+     */
+    private LintResult judged(BuildAnalysis analysis) {
+      LintResult own = analysis.reportedBy(module);
+      boolean displaces =
+          !own.known().failingEntries().isEmpty()
+              && !options.failOn().isReachedBy(own)
+              && options.failOn().isReachedBy(analysis.reported());
+      return displaces ? analysis.reported() : own;
     }
   }
 }

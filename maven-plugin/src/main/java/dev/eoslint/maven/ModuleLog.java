@@ -7,10 +7,12 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.reports.MavenConsoleLines;
+import dev.eoslint.reports.Paragraph;
 import dev.eoslint.reports.Printable;
 import dev.eoslint.reports.cache.Transcript;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -23,9 +25,14 @@ final class ModuleLog {
 
   static final String PREFIX = "eoslint";
 
-  private enum Level {
+  /** The channels of the transcript. */
+  enum Level {
     /** No line: it begins an entry, such as a finding, and its text identifies that. */
     ENTRY,
+    /** No line: a paragraph of the next message that a build logs only once. */
+    PARAGRAPH,
+    /** No line: what later messages have in place of that paragraph. */
+    STAND_IN,
     DEBUG,
     INFO,
     /** An info past the first few of its rule. A stored log serves short and full logs alike. */
@@ -58,7 +65,7 @@ final class ModuleLog {
     for (Transcript.Part part : lines.parts()) {
       String text = part.text();
       switch (Level.valueOf(part.channel())) {
-        case ENTRY -> {}
+        case ENTRY, PARAGRAPH, STAND_IN -> {}
         case DEBUG -> log.debug(text);
         case INFO -> text.lines().forEach(log::info);
         case FURTHER_INFO -> text.lines().forEach(allInfos ? log::info : log::debug);
@@ -77,19 +84,13 @@ final class ModuleLog {
   /** Writes the findings, notices and coverage gaps of a module. */
   void write(LintResult module) {
     MavenConsoleLines lines = new MavenConsoleLines(module);
-    Set<Finding> shown = Set.copyOf(lines.shownFindings());
-    for (Finding finding : module.inReadingOrder()) {
-      Level level = shown.contains(finding) ? levelOf(finding, lines) : Level.FURTHER_INFO;
-      add(Level.ENTRY, identityOf(finding.unfolded()));
-      String headline =
-          level == Level.ERROR_AS_WARNING ? lines.withSeverity(finding) : lines.of(finding);
-      add(
-          level,
-          Stream.concat(Stream.of(headline), lines.details(finding).stream())
-              .collect(Collectors.joining("\n")));
-      Stream.concat(finding.path().stream(), finding.related().stream())
-          .forEach(place -> add(Level.DEBUG, "  " + lines.of(place)));
-    }
+    List<Finding> shown = lines.shownFindings();
+    lines
+        .messages(shown)
+        .forEach(message -> addMessage(levelOf(message.heading(), lines), message, lines));
+    List<Finding> further = new ArrayList<>(module.inReadingOrder());
+    further.removeAll(Set.copyOf(shown));
+    lines.messages(further).forEach(message -> addMessage(Level.FURTHER_INFO, message, lines));
     add(Level.ENTRY, "count of " + identityOf(module.unfolded()));
     lines.omittedInfos().ifPresent(line -> add(Level.COUNT_OF_FURTHER_INFOS, line));
     List<CoverageGap> gaps = module.coverage().failingGaps();
@@ -107,6 +108,31 @@ final class ModuleLog {
     }
   }
 
+  private void addMessage(Level level, MavenConsoleLines.Message message, MavenConsoleLines lines) {
+    add(Level.ENTRY, identityOf(message.members()));
+    Finding heading = message.heading();
+    StringBuilder text =
+        new StringBuilder(
+                level == Level.ERROR_AS_WARNING ? lines.withSeverity(heading) : lines.of(heading))
+            .append('\n');
+    for (Paragraph paragraph : message.body()) {
+      text.append(paragraph.text());
+      if (!paragraph.standIn().equals(paragraph.text())) {
+        add(Level.PARAGRAPH, paragraph.text());
+        add(Level.STAND_IN, paragraph.standIn());
+      }
+    }
+    add(level, text.toString());
+    for (Finding member : message.members()) {
+      if (message.members().size() > 1) {
+        add(Level.DEBUG, lines.of(member));
+        lines.details(member).forEach(line -> add(Level.DEBUG, line));
+      }
+      Stream.concat(member.path().stream(), member.related().stream())
+          .forEach(place -> add(Level.DEBUG, "  " + lines.of(place)));
+    }
+  }
+
   private static String identityOf(List<Finding> parts) {
     return parts.stream()
         .map(part -> part.site() + " " + part.severity() + " " + part.rule())
@@ -116,10 +142,6 @@ final class ModuleLog {
   private void addEntry(Level level, String line) {
     add(Level.ENTRY, line);
     add(level, line);
-  }
-
-  static boolean beginsEntry(Transcript.Part part) {
-    return part.channel().equals(Level.ENTRY.name());
   }
 
   /** Logs what other modules report, which Maven may not get to. */

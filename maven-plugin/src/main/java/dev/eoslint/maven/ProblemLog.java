@@ -1,5 +1,8 @@
 package dev.eoslint.maven;
 
+import dev.eoslint.reports.FixCode;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.apache.maven.plugin.logging.Log;
 
 /**
@@ -12,12 +15,18 @@ import org.apache.maven.plugin.logging.Log;
  */
 record ProblemLog(Log log) {
 
-  /** Lines up the details of an error with its headline, which follows the level. */
-  private static final String INDENT = " ".repeat("[ERROR] ".length());
+  /** Matches the line feed before the first line of a fix's code. */
+  private static final Pattern BEFORE_CODE = Pattern.compile("\n(?=" + FixCode.INDENT + "\\S)");
 
+  /** Logs a warning. The code of its fix gets no level in front, so that it can be pasted. */
   void warn(String problem) {
     log.info("");
-    problem.lines().forEach(log::warn);
+    String[] proseAndCode = BEFORE_CODE.split(problem, 2);
+    int last = proseAndCode.length > 1 ? proseAndCode[0].lastIndexOf('\n') + 1 : problem.length();
+    problem.substring(0, last).lines().forEach(log::warn);
+    if (last < problem.length()) {
+      log.warn(aligned(problem.substring(last), "[WARNING] "));
+    }
   }
 
   /**
@@ -26,7 +35,7 @@ record ProblemLog(Log log) {
    */
   void error(String problem) {
     log.info("");
-    log.error(problem.replace("\n", System.lineSeparator() + INDENT));
+    log.error(aligned(problem, "[ERROR] "));
   }
 
   /** Logs an error that gets a node only as a warning, unless {@code -q} would hide it then. */
@@ -45,5 +54,11 @@ record ProblemLog(Log log) {
     boolean oneLanguage = (java < 0) != (kotlin < 0);
     return oneLanguage
         && headline.substring(0, headline.indexOf(':', Math.max(java, kotlin))).equals(file);
+  }
+
+  /** Lines up the later lines of one call with the first, which follows the level. */
+  private static String aligned(String text, String level) {
+    return text.lines()
+        .collect(Collectors.joining(System.lineSeparator() + " ".repeat(level.length())));
   }
 }

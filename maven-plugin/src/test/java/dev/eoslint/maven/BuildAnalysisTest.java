@@ -7,14 +7,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.eoslint.analyzer.lint.FailingLevel;
+import dev.eoslint.analyzer.lint.KnownFindings;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.maven.BuildModule.Role;
 import dev.eoslint.reports.BuildFailure;
 import dev.eoslint.reports.ReportOptions;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import org.apache.maven.plugin.MojoExecutionException;
@@ -85,7 +88,7 @@ final class BuildAnalysisTest {
   @Test
   void failingModuleLogsForThoseAfterItOnce() throws MojoExecutionException {
     RecordingLog log = new RecordingLog();
-    LoggedEntries logged = new LoggedEntries(new HashSet<>());
+    LoggedEntries logged = new LoggedEntries(new HashSet<>(), new HashMap<>());
     assertThat(logged.takeNew(check.get(new GoalOutput.Findings("orders"))).parts()).isNotEmpty();
 
     ModuleLog.printLater(logged.takeNew(check.get(new GoalOutput.AllFindings())), log, false);
@@ -131,6 +134,28 @@ final class BuildAnalysisTest {
                     new SharedAnalyses.Shared(check, true),
                     verdictOf("billing", FailingLevel.NEVER)))
         .withMessageContaining("orders/A.java");
+  }
+
+  @Test
+  void staleBaselineEntryDoesNotDisplaceTheErrorOfALaterModule() {
+    List<Notice> stale = List.of(Results.note(".eoslint-baseline.jsonl"));
+    BuildCheck withStaleEntry =
+        Results.check(
+            result(root, List.of(finding("billing/B.java", Severity.ERROR)), List.of())
+                .withKnown(new KnownFindings(List.of(), List.of(), stale, List.of(), true), stale),
+            new Reactor(
+                List.of(
+                    new BuildModule("parent", root, Role.REPORTS),
+                    new BuildModule("billing", root.resolve("billing"), Role.REPORTS))));
+
+    assertThatExceptionOfType(MojoFailureException.class)
+        .isThrownBy(
+            () ->
+                new Gate()
+                    .pass(
+                        new SharedAnalyses.Shared(withStaleEntry, true),
+                        verdictOf("parent", FailingLevel.WARNING)))
+        .withMessageMatching("(?s)eoslint found 1 error.*B.java:1: error.*needs pruning.*");
   }
 
   private GoalOutput.Failure verdictOf(String module, FailingLevel failOn) {

@@ -15,10 +15,13 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.RelatedSite;
+import dev.eoslint.analyzer.rule.Remedy;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.reports.cache.Transcript;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -142,9 +145,8 @@ final class ModuleLogTest {
 
     new ModuleLog(transcript, ModuleLog.PREFIX).write(result(root, List.of(finding), List.of()));
 
-    assertThat(logged().subList(1, 5))
+    assertThat(logged().subList(1, 4))
         .containsExactly(
-            "          call 1: calls 'pay' (B.java:1)",
             "          see: the transaction begins (C.java:1)",
             "[DEBUG]   " + root.resolve("B.java") + ":[1,1] calls 'pay'",
             "[DEBUG]   " + root.resolve("C.java") + ":[1,1] the transaction begins");
@@ -177,13 +179,13 @@ final class ModuleLogTest {
   }
 
   @Test
-  void cleanRunClosesWithOneLine() {
+  void cleanRunClosesWithTwoLines() {
     close(result(root, List.of(), List.of()), Optional.of(root));
 
     assertThat(logged())
         .containsExactly(
-            "[INFO] Analyzed 3 files (1 in depth) in 1.5 s. Recognized no Kafka clients. No"
-                + " findings.");
+            "[INFO] Analyzed 3 files (1 in depth) in 1.5 s. Recognized no Kafka clients.",
+            "[INFO] No findings.");
   }
 
   @Test
@@ -194,8 +196,8 @@ final class ModuleLogTest {
 
     assertThat(logged())
         .containsExactly(
-            "[INFO] Analyzed 3 files (1 in depth) in 1.5 s. 1 error. To learn more:"
-                + " mvn eoslint:explain -Deoslint.rule=a-rule",
+            "[INFO] Analyzed 3 files (1 in depth) in 1.5 s.",
+            "[INFO] 1 error. To learn more:" + " mvn eoslint:explain -Deoslint.rule=a-rule",
             "[INFO] Report: " + root.resolve("eoslint.sarif"));
   }
 
@@ -209,7 +211,8 @@ final class ModuleLogTest {
             FailingLevel.WARNING);
 
     assertThat(logged())
-        .singleElement()
+        .hasSize(2)
+        .last()
         .asString()
         .endsWith("mvn dev.eoslint:eoslint-maven-plugin:1.0:explain -Deoslint.rule=a-rule");
   }
@@ -218,7 +221,66 @@ final class ModuleLogTest {
   void reportThatWasNotWrittenIsNotNamed() {
     close(result(root, List.of(finding("A.java", Severity.ERROR)), List.of()), Optional.empty());
 
-    assertThat(logged()).hasSize(1);
+    assertThat(logged()).hasSize(2);
+  }
+
+  @Test
+  void codeHasNoLevelInFrontAndALaterModuleRefersToIt() {
+    LoggedEntries logged = new LoggedEntries(new HashSet<>(), new HashMap<>());
+    RecordingLog log = new RecordingLog();
+    for (String file : List.of("A.java", "B.java")) {
+      Transcript module = new Transcript();
+      new ModuleLog(module, ModuleLog.PREFIX)
+          .write(result(root, List.of(withRemedy(file)), List.of()));
+      ModuleLog.print(logged.takeNew(module), log);
+    }
+
+    assertThat(textOf(log))
+        .containsExactly(
+            "[WARNING] " + root.resolve("A.java") + ":[1,1] a-rule: It repeats.",
+            "[WARNING]   why: It is retried.",
+            "[WARNING]   fix: Check first.",
+            "              check();",
+            "              write();",
+            "[WARNING] " + root.resolve("B.java") + ":[1,1] a-rule: It repeats.",
+            "[WARNING]   fix: Check first.",
+            "[WARNING]        The code is shown above, for A.java:1.");
+    assertThat(IntelliJBuildTree.of(log)).hasSize(2);
+  }
+
+  @Test
+  void causeHeadsItsPlacesAndTheDebugLogHasEach() {
+    List<Finding> findings =
+        Stream.of("A", "B", "C", "D", "E").map(name -> withRemedy(name + ".java")).toList();
+
+    new ModuleLog(transcript, ModuleLog.PREFIX).write(result(root, findings, List.of()));
+
+    assertThat(logged())
+        .startsWith(
+            "[WARNING] " + root.resolve("L.java") + ":[1,1] a-rule: It has no check.",
+            "[WARNING]   at: A.java:1, B.java:1, C.java:1, D.java:1 and 1 more (-X lists all)")
+        .contains("[DEBUG] " + root.resolve("E.java") + ":[1,1] a-rule: It repeats.");
+  }
+
+  private static Finding withRemedy(String file) {
+    return new Finding(
+        "a-rule",
+        Severity.WARNING,
+        Confidence.HIGH,
+        "It repeats.",
+        Site.startOf(file),
+        List.of(),
+        List.of(),
+        "It is retried.",
+        "Check first.",
+        Counterexample.NONE,
+        List.of(),
+        Optional.empty(),
+        false,
+        List.of(),
+        new Remedy(
+            Optional.of(Remedy.Snippet.java("check();\nwrite();")),
+            Optional.of(new Remedy.Cause(Site.startOf("L.java"), "It has no check."))));
   }
 
   private void close(LintResult result, Optional<Path> report) {

@@ -23,19 +23,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The last lines of a build that fails on findings: how many there are, the first of them, and what
- * to do next.
+ * The last lines of a build that fails on findings: how many there are, their causes, and what to
+ * do next.
  */
 public final class BuildFailure {
 
-  private static final int MOST_NAMED = 5;
   private static final String ABOUT_SUPPRESSIONS = "suppressions";
   private static final Pattern PLAIN_WORD = Pattern.compile("[\\w./:-]+");
 
   /**
    * How the build runs.
    *
-   * @param quiet whether the log hides findings, so that the message must name all that fail
+   * @param quiet whether the log hides findings, so that the message must name all that fail, with
+   *     their fixes
    * @param failFast whether the first failure ends the build. Its first line is then all that a CI
    *     server may show, and so also counts the findings of the other modules
    */
@@ -76,7 +76,9 @@ public final class BuildFailure {
   /** Returns the failure of one module of a {@code build}. */
   @Internal
   public String message(Path report, LintResult build, Mode mode) {
-    List<Finding> failing = failing();
+    FailingCauses causes = FailingCauses.of(result, failOn);
+    List<Finding> failing =
+        causes.groups().stream().flatMap(cause -> cause.members().stream()).toList();
     Optional<String> others = ofOtherModules(build);
     List<String> lines = new ArrayList<>();
     lines.add(
@@ -88,27 +90,25 @@ public final class BuildFailure {
                     .filter(any -> mode.failFast())
                     .map(". %s In this module"::formatted)
                     .orElse("")));
-    lines.addAll(named(failing, mode.quiet() ? failing.size() : MOST_NAMED));
+    lines.addAll(mode.quiet() ? withFixes(causes) : causes.lines(this::line));
     others.filter(any -> !mode.failFast()).ifPresent(lines::add);
-    lines.add("The report '%s' has the details.".formatted(report));
+    if (!build.known().failingEntries().isEmpty()) {
+      lines.add(StaleBaselineFailure.HEADING + " " + StaleBaselineFailure.advice(commands));
+    }
     lines.add(
-        "To fix a finding, follow its 'fix:' line." + fixable(failing).map(" "::concat).orElse(""));
+        "The report '%s' has the details.".formatted(report)
+            + fixable(failing).map(" "::concat).orElse(""));
     failing.stream()
         .map(Finding::site)
         .filter(site -> site.isInCode() && !JarPlaces.contains(site))
         .findFirst()
         .ifPresent(
-            site -> lines.add("To see what it rests on: " + commands.whyPrefix() + argument(site)));
+            site ->
+                lines.add(
+                    "To see why a line is reported: " + commands.whyPrefix() + argument(site)));
     lines.addAll(DeepStack.call(() -> suppressions(failing)));
     lines.add("To accept all current findings, and fail only on new ones: " + commands.baseline());
     return lines.stream().map(Printable::oneLine).collect(Collectors.joining("\n"));
-  }
-
-  private List<Finding> failing() {
-    return result.findings().stream()
-        .filter(finding -> failOn.includes(finding.severity()))
-        .sorted(Finding.WORST_FIRST)
-        .toList();
   }
 
   private Optional<String> ofOtherModules(LintResult build) {
@@ -120,22 +120,28 @@ public final class BuildFailure {
         : Optional.of("Other modules have %s.".formatted(counts(others)));
   }
 
-  private List<String> named(List<Finding> all, int most) {
+  private String line(FindingGroup cause) {
+    return "  %s: %s: %s (%s%s)"
+        .formatted(
+            placeOf(cause.site()),
+            cause.severity().word(),
+            cause.message(),
+            cause.first().rule(),
+            cause.countOfPlaces().map(", "::concat).orElse(""));
+  }
+
+  private List<String> withFixes(FailingCauses causes) {
     List<String> lines = new ArrayList<>();
-    for (Finding finding : all.subList(0, Math.min(all.size(), most))) {
-      lines.add(
-          "  %s: %s: %s (%s)"
-              .formatted(
-                  placeOf(finding.site()),
-                  finding.severity().word(),
-                  finding.message(),
-                  finding.rule()));
-      if (!finding.fix().isEmpty()) {
-        lines.add("    fix: " + finding.fix());
+    for (FindingGroup cause : causes.groups()) {
+      lines.add(line(cause));
+      for (FindingGroup.Fix fix : cause.fixes()) {
+        String scope = cause.members().size() > 1 ? cause.scopeOf(fix.members()) + " " : "";
+        lines.add("    fix: " + scope + fix.text());
+        fix.snippet()
+            .map(FixCode::indented)
+            .orElse(List.of())
+            .forEach(line -> lines.add("  " + line));
       }
-    }
-    if (all.size() > most) {
-      lines.add("  and %s more".formatted(all.size() - most));
     }
     return lines;
   }
@@ -152,11 +158,7 @@ public final class BuildFailure {
 
   /** The fix of an info elsewhere would not make the build pass. */
   private Optional<String> fixable(List<Finding> failing) {
-    Set<Site> sites =
-        failing.stream()
-            .flatMap(finding -> finding.unfolded().stream())
-            .map(Finding::site)
-            .collect(Collectors.toSet());
+    Set<Site> sites = failing.stream().map(Finding::site).collect(Collectors.toSet());
     return SummaryLine.ofFixes(result.restrictedTo(sites::contains), commands);
   }
 
@@ -172,18 +174,15 @@ public final class BuildFailure {
             .text(file)
             .flatMap(text -> SuppressionInsertion.of(finding, text))
             .ifPresent(
-                comment -> {
-                  lines.add(
-                      "%s above line %s of %s:"
-                          .formatted(
-                              lines.isEmpty()
-                                  ? "To accept one, give the reason in a comment, as"
-                                  : "or",
-                              comment.line(),
-                              Folders.name(file)));
-                  lines.add(
-                      "    " + (comment.beforeReason() + "REASON" + comment.afterReason()).strip());
-                });
+                comment ->
+                    lines.add(
+                        "%s above line %s of %s: %s"
+                            .formatted(
+                                lines.isEmpty() ? "To accept a finding, add a comment, as" : "  or",
+                                comment.line(),
+                                Folders.name(file),
+                                (comment.beforeReason() + "REASON" + comment.afterReason())
+                                    .strip())));
       }
     }
     return lines;

@@ -36,7 +36,7 @@ final class CodeFrame {
       return "";
     }
     int start = Math.min(site.startColumn() - 1, line.length());
-    int from = line.length() <= LONGEST_LINE ? 0 : boundary(line, start - CONTEXT);
+    int from = firstShown(line);
     int to = boundary(line, from + LONGEST_LINE);
     int end = Math.min(Math.max(endIn(line), start), to);
 
@@ -49,6 +49,27 @@ final class CodeFrame {
         + blanks(head + line.substring(from, start))
         + carets
         + "\n";
+  }
+
+  /** Returns the numbered line alone, with a final line feed; nothing when it is blank. */
+  String printLine() {
+    return code().isEmpty() ? "" : margin(number(site.startLine())) + code() + "\n";
+  }
+
+  /** Returns the line without its indentation. */
+  String code() {
+    String line = text.line(site.startLine());
+    int from = firstShown(line);
+    int to = boundary(line, from + LONGEST_LINE);
+    return (from > 0 ? CUT : "")
+        + Printable.sourceLine(line.substring(from, to)).strip()
+        + (to < line.length() ? CUT : "");
+  }
+
+  private int firstShown(String line) {
+    return line.length() <= LONGEST_LINE
+        ? 0
+        : boundary(line, Math.min(site.startColumn() - 1, line.length()) - CONTEXT);
   }
 
   private String above(Palette palette) {

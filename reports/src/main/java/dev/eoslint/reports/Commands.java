@@ -12,6 +12,7 @@ package dev.eoslint.reports;
  * @param whyPrefix what stands before a file and line to ask about them
  * @param everySeverity what looks for findings of every severity
  * @param allInfos what follows "run" in the advice on how to list every info
+ * @param verbose the option that lists every place of a message
  */
 record Commands(
     String explainPrefix,
@@ -22,7 +23,8 @@ record Commands(
     String baseline,
     String whyPrefix,
     String everySeverity,
-    String allInfos) {
+    String allInfos,
+    String verbose) {
 
   static final Commands COMMAND_LINE =
       new Commands(
@@ -34,7 +36,8 @@ record Commands(
           "eoslint baseline",
           "eoslint why ",
           "--min-severity=info",
-          "with --show-infos");
+          "with --show-infos",
+          "--verbose");
 
   static final Commands MAVEN =
       new Commands(
@@ -46,7 +49,8 @@ record Commands(
           "mvn eoslint:baseline",
           "mvn eoslint:why -Deoslint.at=",
           "'mvn eoslint:check -Deoslint.minimumSeverity=info'",
-          "with -Deoslint.showInfos");
+          "with -Deoslint.showInfos",
+          "-X");
 
   static final Commands GRADLE =
       new Commands(
@@ -58,7 +62,8 @@ record Commands(
           "gradle eoslintBaseline",
           "gradle eoslintWhy --at=",
           "'gradle eoslintCheck --min-severity=info'",
-          "'gradle eoslintCheck --show-infos'");
+          "'gradle eoslintCheck --show-infos'",
+          "--verbose");
 
   String explain(String rule) {
     return explainPrefix + rule;

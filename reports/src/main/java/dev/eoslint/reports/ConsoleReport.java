@@ -16,11 +16,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * The result for people: findings go to the output, notices and the summary to a second stream, so
@@ -117,7 +121,7 @@ public final class ConsoleReport implements Report {
         style, workingFolder, diagnostics, elapsed, listed, Detail.QUIET, commands, allInfos);
   }
 
-  /** Returns a report that lists each stale baseline entry instead of a few. */
+  /** Returns a report that prints each finding in full, and lists each stale baseline entry. */
   public ConsoleReport verbose() {
     return new ConsoleReport(
         style, workingFolder, diagnostics, elapsed, listed, Detail.VERBOSE, commands, allInfos);
@@ -168,9 +172,7 @@ public final class ConsoleReport implements Report {
       boolean infosFail = result.summary().failOn().includes(Severity.INFO);
       ShownFindings shown = new ShownFindings(result, allInfos || infosFail);
       List<Finding> fresh = shown.list().stream().filter(isNew).toList();
-      for (Finding finding : fresh) {
-        findings.write(style == ConsoleStyle.PLAIN ? line(finding) : block(finding));
-      }
+      printFindings(fresh);
       int repeated = shown.list().size() - fresh.size();
       if (repeated > 0) {
         findings.write(
@@ -184,15 +186,55 @@ public final class ConsoleReport implements Report {
         return;
       }
       printNotices();
-      NamedItems items = new NamedItems(result);
+      NamedItems items =
+          style == ConsoleStyle.PLAIN || detail == Detail.VERBOSE
+              ? NamedItems.byPlace(result)
+              : new NamedItems(result);
       for (String line : items.lines(this::describe)) {
         rest.write(line + "\n");
       }
       printGaps(result.coverage().gaps(), items);
+      printCauses();
       rest.write(MainCheckCounts.of(result).map(line -> line + "\n").orElse(""));
       rest.write(SummaryLine.ofFixes(result, commands).map(line -> line + "\n").orElse(""));
       rest.write(SummaryLine.of(result, elapsed, commands) + "\n");
       rest.flush();
+    }
+
+    private void printFindings(List<Finding> fresh) throws IOException {
+      if (style == ConsoleStyle.PLAIN) {
+        for (Finding finding : fresh) {
+          findings.write(line(finding));
+        }
+      } else if (detail == Detail.VERBOSE) {
+        for (Finding finding : fresh) {
+          findings.write(
+              block(
+                  new FindingGroup(List.of(finding)), Background.whole(finding), Paragraph::text));
+        }
+      } else {
+        Map<String, String> printed = new HashMap<>();
+        for (FindingGroup group : FindingGroup.of(fresh)) {
+          findings.write(block(group, Background.brief(group), part -> part.textAfter(printed)));
+        }
+      }
+    }
+
+    /** Repeats what fails the run, unless it is still in sight or Gradle's failure lists it. */
+    private void printCauses() throws IOException {
+      if (style == ConsoleStyle.PLAIN || commands.equals(Commands.GRADLE)) {
+        return;
+      }
+      FailingCauses causes = FailingCauses.of(result, result.summary().failOn());
+      boolean inSight =
+          FindingGroup.of(result.findings()).size() == 1 && result.notices().isEmpty();
+      if (!causes.groups().isEmpty() && !inSight) {
+        rest.write(
+            palette.strong("To fix:")
+                + "\n"
+                + String.join("\n", causes.lines(this::line))
+                + "\n\n");
+      }
     }
 
     /** Even a quiet run says what makes it fail. */
@@ -253,7 +295,8 @@ public final class ConsoleReport implements Report {
 
     private String describe(NamedItems.Group group) {
       return "%s: %s: %s [%s]"
-          .formatted(position(group.site()), group.label(), group.text(), group.checks());
+              .formatted(position(group.site()), group.label(), group.text(), group.checks())
+          + (style == ConsoleStyle.PLAIN ? "" : group.code());
     }
 
     private String line(CoverageGap gap) {
@@ -271,6 +314,15 @@ public final class ConsoleReport implements Report {
               finding.rule());
     }
 
+    private String line(FindingGroup cause) {
+      return Printable.oneLine(
+          "  - %s: %s%s"
+              .formatted(
+                  cause.shortPlaces().withFile(cause.site()),
+                  cause.message(),
+                  cause.countOfPlaces().map(" (%s)"::formatted).orElse("")));
+    }
+
     private String line(Notice notice) {
       return "%s: %s: %s\n"
           .formatted(
@@ -279,44 +331,25 @@ public final class ConsoleReport implements Report {
               Printable.oneLine(notice.message()));
     }
 
-    private String block(Finding finding) {
-      StringBuilder block = new StringBuilder();
-      block
-          .append(palette.strong(position(finding.site())))
-          .append(": ")
-          .append(palette.severity(finding.severity(), finding.severity().word()))
-          .append(" [")
-          .append(finding.rule())
-          .append("]\n")
-          .append(palette.strong(Printable.oneLine(finding.message())))
-          .append('\n')
-          .append(frame(finding));
-      appendIndented(block, "why", Printable.oneLine(finding.why()));
-      List<String> steps = new Steps(finding.counterexample(), finding.site()).lines();
-      appendIndented(block, "how", String.join("\n" + " ".repeat("  how: ".length()), steps));
-      appendIndented(block, "fix", Printable.oneLine(finding.fix()));
-      int step = 1;
-      for (RelatedSite call : finding.path()) {
-        appendIndented(block, "call " + step++, labelled(call));
-      }
-      for (RelatedSite place : finding.related()) {
-        appendIndented(block, "see", labelled(place));
-      }
-      appendIndented(block, "help", commands.explain(finding.rule()));
-      return block.append('\n').toString();
-    }
-
-    private String frame(Finding finding) {
-      return sources
-          .excerpt(finding)
-          .map(text -> new CodeFrame(text, finding.site()).print(palette, finding.severity()))
-          .orElse("");
-    }
-
-    private void appendIndented(StringBuilder block, String word, String text) {
-      if (!text.isEmpty()) {
-        block.append("  ").append(palette.guide(word + ":")).append(' ').append(text).append('\n');
-      }
+    private String block(
+        FindingGroup group, Background background, Function<Paragraph, String> text) {
+      Severity severity = group.severity();
+      // The stream knows the width of the terminal, and wraps the lines.
+      MessageBody.Layout layout =
+          new MessageBody.Layout(
+              palette,
+              commands,
+              Integer.MAX_VALUE,
+              frame -> frame.print(palette, severity),
+              (place, names) -> labelled(place));
+      return "%s: %s [%s]\n%s\n%s\n"
+          .formatted(
+              palette.strong(position(group.site())),
+              palette.severity(severity, severity.word()),
+              group.first().rule(),
+              palette.strong(Printable.oneLine(group.message())),
+              new MessageBody(group, sources, layout)
+                  .paragraphs(background).stream().map(text).collect(Collectors.joining()));
     }
 
     private String labelled(RelatedSite place) {

@@ -38,6 +38,25 @@ record Entry(
         finding.counterexample());
   }
 
+  /** Returns the message of a group, without its fixes. */
+  static Entry ofGroup(FindingGroup group, SitePaths paths) {
+    List<String> details = new ArrayList<>();
+    String label = group.cause().isPresent() ? "At: " : "Also: ";
+    for (Finding member : FindingGroup.listed(group.places())) {
+      String message = member.message().equals(group.message()) ? "" : ": " + member.message();
+      details.add(label + paths.position(member.site()) + message + group.otherRuleOf(member));
+    }
+    FindingGroup.countOfUnlisted(group.places())
+        .ifPresent(count -> details.add(count + ", which the JSON report lists"));
+    if (!group.why().isEmpty()) {
+      details.add("Why: " + group.why());
+    }
+    Background background = Background.brief(group);
+    background.related().forEach(place -> details.add(Wording.see(place, paths)));
+    return new Entry(
+        group.site(), group.first().rule(), group.message(), details, background.steps());
+  }
+
   static List<Entry> findings(LintResult result, Severity severity, SitePaths paths) {
     return result.inReadingOrder().stream()
         .filter(finding -> finding.severity() == severity)

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 /**
  * The findings that one change settles, which reports for people print as one message.
  *
- * @param members one finding for each place, none of them with parts
+ * @param members one finding for each place
  */
 record FindingGroup(List<Finding> members) {
 
@@ -81,6 +81,54 @@ record FindingGroup(List<Finding> members) {
   /** Returns the members to list below the heading: all but one that heads the message itself. */
   List<Finding> places() {
     return cause().isPresent() ? members : members.subList(1, members.size());
+  }
+
+  /** Returns the why of the first member, with its place if the others have different ones. */
+  String why() {
+    String why = first().why();
+    return why.isEmpty()
+            || cause().isEmpty()
+            || members.stream().allMatch(member -> member.why().equals(why))
+        ? why
+        : "%s (%s)".formatted(why, placeOf(first()));
+  }
+
+  ShortPlaces shortPlaces() {
+    return new ShortPlaces(site(), members.stream().map(Finding::site).toList());
+  }
+
+  String placeOf(Finding member) {
+    return shortPlaces().of(member.site());
+  }
+
+  /** Returns what names a member's rule after its place; empty if the heading has that rule. */
+  String otherRuleOf(Finding member) {
+    return member.rule().equals(first().rule()) ? "" : " [" + member.rule() + "]";
+  }
+
+  /** Returns what introduces a fix that is only for some members. */
+  String scopeOf(List<Finding> some) {
+    return "For %s%s:"
+        .formatted(
+            listed(some).stream().map(this::placeOf).distinct().collect(Collectors.joining(", ")),
+            countOfUnlisted(some).map(" "::concat).orElse(""));
+  }
+
+  /** Returns {@code 4 places}; empty if there is one. */
+  Optional<String> countOfPlaces() {
+    long count = members.stream().map(Finding::site).distinct().count();
+    return count > 1 ? Optional.of(count + " places") : Optional.empty();
+  }
+
+  static <T> List<T> listed(List<T> places) {
+    return places.subList(0, Math.min(places.size(), LISTED_PLACES));
+  }
+
+  /** Returns {@code and 26 more}; empty if all are listed. */
+  static Optional<String> countOfUnlisted(List<?> places) {
+    return places.size() > LISTED_PLACES
+        ? Optional.of("and %s more".formatted(places.size() - LISTED_PLACES))
+        : Optional.empty();
   }
 
   /** Returns the distinct fixes, except those of members that merely follow from the first. */

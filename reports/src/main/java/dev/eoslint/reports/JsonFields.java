@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.model.Counterexample;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.rule.Remedy;
 import java.io.IOException;
 import java.util.List;
 
@@ -86,6 +87,7 @@ final class JsonFields {
           if (!item.step().isEmpty()) {
             json.writeStringField("step", item.step());
           }
+          remedy(json, item.remedy());
           if (item.setAside()) {
             json.writeBooleanField("setAside", true);
           }
@@ -127,6 +129,24 @@ final class JsonFields {
     if (finding.evidence().isPresent()) {
       json.writeStringField("evidence", finding.evidence().get().word());
       json.writeBooleanField("lowered", finding.lowered());
+    }
+  }
+
+  /** Writes the code of a fix and the shared cause, each only if there is one. */
+  static void remedy(JsonGenerator json, Remedy remedy) throws IOException {
+    fixCode(json, remedy);
+    if (remedy.cause().isPresent()) {
+      json.writeObjectFieldStart("cause");
+      json.writeStringField("message", remedy.cause().get().message());
+      location(json, remedy.cause().get().site());
+      json.writeEndObject();
+    }
+  }
+
+  static void fixCode(JsonGenerator json, Remedy remedy) throws IOException {
+    if (remedy.snippet().isPresent()) {
+      json.writeStringField("fixCode", remedy.snippet().get().text());
+      json.writeStringField("fixCodeLanguage", remedy.snippet().get().language());
     }
   }
 }

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** A page for a job summary or a pull request comment, with the most severe findings first. */
 final class MarkdownReport implements Report {
@@ -21,8 +22,9 @@ final class MarkdownReport implements Report {
   public void write(LintResult result, OutputStream out) throws IOException {
     SitePaths paths = new SitePaths(result);
     List<Entry> weakened = Entry.weakened(result);
-    List<Entry> errors = new ArrayList<>(Entry.findings(result, Severity.ERROR, paths));
-    errors.addAll(Entry.failingEntries(result));
+    List<Entry> stale = Entry.failingEntries(result);
+    List<String> errors = new ArrayList<>(messages(result, Severity.ERROR, paths));
+    errors.addAll(items(stale, paths));
     int limit = PAGE_LIMIT / (weakened.isEmpty() ? 4 : 5);
     String summary = SummaryLine.of(result, Optional.empty(), Commands.COMMAND_LINE);
     String page =
@@ -30,12 +32,17 @@ final class MarkdownReport implements Report {
             + Tool.NAME
             + "\n\n"
             + MainCheckCounts.of(result).map(line -> MarkdownText.prose(line) + "\n\n").orElse("")
-            + MarkdownText.prose(summary)
+            + summary.lines().map(MarkdownText::prose).collect(Collectors.joining("\n\n"))
             + "\n"
-            + section("Weakened guarantees", weakened, paths, limit)
-            + section("Errors", errors, paths, limit)
-            + section("Warnings", Entry.findings(result, Severity.WARNING, paths), paths, limit)
-            + section("Infos", Entry.findings(result, Severity.INFO, paths), paths, limit)
+            + section("Weakened guarantees", weakened.size(), items(weakened, paths), limit)
+            + section("Errors", result.count(Severity.ERROR) + stale.size(), errors, limit)
+            + section(
+                "Warnings",
+                result.count(Severity.WARNING),
+                messages(result, Severity.WARNING, paths),
+                limit)
+            + section(
+                "Infos", result.count(Severity.INFO), messages(result, Severity.INFO, paths), limit)
             + notChecked(result, paths, limit);
     out.write(page.getBytes(StandardCharsets.UTF_8));
     out.flush();
@@ -48,26 +55,26 @@ final class MarkdownReport implements Report {
         Entry.gaps(result).stream()
             .filter(gap -> !gap.kind().isAdvisory() || !items.standFor(gap))
             .toList();
-    List<Entry> entries = new ArrayList<>(Entry.failures(result));
-    items.groups().forEach(group -> entries.add(Entry.ofItems(group)));
-    int count = entries.size() + gaps.size();
-    entries.addAll(Entry.causes(gaps, paths));
-    return section("Not checked", count, entries, paths, limit);
+    List<String> list = new ArrayList<>(items(Entry.failures(result), paths));
+    for (NamedItems.Group group : items.groups()) {
+      list.add(
+          item(Entry.ofItems(group), paths)
+              + group.snippets().stream()
+                  .map(code -> FixCode.fenced(code).indent(2))
+                  .collect(Collectors.joining()));
+    }
+    int count = list.size() + gaps.size();
+    list.addAll(items(Entry.causes(gaps, paths), paths));
+    return section("Not checked", count, list, limit);
   }
 
-  private static String section(String title, List<Entry> entries, SitePaths paths, int limit) {
-    return section(title, entries.size(), entries, paths, limit);
-  }
-
-  private static String section(
-      String title, int count, List<Entry> entries, SitePaths paths, int limit) {
-    if (entries.isEmpty()) {
+  private static String section(String title, int count, List<String> items, int limit) {
+    if (items.isEmpty()) {
       return "";
     }
     StringBuilder section = new StringBuilder("\n### " + title + " (" + count + ")\n\n");
     int omitted = 0;
-    for (Entry entry : entries) {
-      String item = item(entry, paths);
+    for (String item : items) {
       if (section.length() + item.length() <= limit) {
         section.append(item);
       } else {
@@ -78,6 +85,31 @@ final class MarkdownReport implements Report {
       section.append("\nNot shown: ").append(omitted).append(" more. The JSON report lists all.\n");
     }
     return section.toString();
+  }
+
+  private static List<String> messages(LintResult result, Severity severity, SitePaths paths) {
+    return FindingGroup.of(
+            result.inReadingOrder().stream()
+                .filter(finding -> finding.severity() == severity)
+                .toList())
+        .stream()
+        .map(group -> item(Entry.ofGroup(group, paths), paths) + fixes(group))
+        .toList();
+  }
+
+  private static String fixes(FindingGroup group) {
+    List<FindingGroup.Fix> fixes = group.fixes();
+    StringBuilder list = new StringBuilder();
+    for (FindingGroup.Fix fix : fixes) {
+      String scope = fixes.size() > 1 ? group.scopeOf(fix.members()) + " " : "";
+      list.append("  - ").append(MarkdownText.prose("Fix: " + scope + fix.text())).append('\n');
+      fix.snippet().ifPresent(code -> list.append(FixCode.fenced(code).indent(4)));
+    }
+    return list.toString();
+  }
+
+  private static List<String> items(List<Entry> entries, SitePaths paths) {
+    return entries.stream().map(entry -> item(entry, paths)).toList();
   }
 
   private static String item(Entry entry, SitePaths paths) {

@@ -37,11 +37,20 @@ final class MarkdownText {
   }
 
   static String code(String text) {
-    int longestRun =
-        BACKTICKS.matcher(text).results().mapToInt(run -> run.end() - run.start()).max().orElse(0);
+    int longestRun = mostBackticks(text);
     String fence = "`".repeat(longestRun + 1);
     String padding = longestRun > 0 ? " " : "";
     return fence + padding + Printable.oneLine(text) + padding + fence;
+  }
+
+  /** Returns the length of the longest run of backticks. */
+  static int mostBackticks(String text) {
+    return BACKTICKS
+        .matcher(text)
+        .results()
+        .mapToInt(run -> run.end() - run.start())
+        .max()
+        .orElse(0);
   }
 
   private static boolean isPlain(String word) {

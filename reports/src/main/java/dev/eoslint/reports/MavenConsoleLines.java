@@ -7,7 +7,6 @@ import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.RelatedSite;
-import dev.eoslint.analyzer.source.Folders;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.time.Duration;
@@ -21,8 +20,25 @@ import java.util.Optional;
  */
 public final class MavenConsoleLines {
 
-  /** With the level that Maven puts in front, a line then has at most 110 columns. */
-  private static final int COLUMNS = 100;
+  /** With the level that Maven puts in front, a line then has at most 130 columns. */
+  private static final int COLUMNS = 120;
+
+  private static final MessageBody.Layout LAYOUT =
+      new MessageBody.Layout(
+          new Palette(false),
+          Commands.MAVEN,
+          COLUMNS,
+          CodeFrame::printLine,
+          (place, names) -> "%s (%s)".formatted(place.label(), names.of(place.site())));
+
+  /**
+   * What the log says about the findings that one change settles.
+   *
+   * @param heading the place, rule and sentence of its first line
+   * @param members one finding for each place
+   */
+  @Internal
+  public record Message(Finding heading, List<Finding> members, List<Paragraph> body) {}
 
   private final LintResult result;
   private final Sources sources;
@@ -62,55 +78,36 @@ public final class MavenConsoleLines {
             Printable.oneLine(finding.message()));
   }
 
+  /** Returns one message for each cause of some findings. */
+  @Internal
+  public List<Message> messages(List<Finding> findings) {
+    return FindingGroup.of(findings).stream().map(this::message).toList();
+  }
+
+  private Message message(FindingGroup group) {
+    Finding first = group.first();
+    return new Message(
+        new Finding(
+            first.rule(),
+            group.severity(),
+            first.confidence(),
+            group.message(),
+            group.site(),
+            List.of(),
+            List.of()),
+        group.members(),
+        new MessageBody(group, sources, LAYOUT).paragraphs(Background.brief(group)));
+  }
+
   /**
-   * Returns the short lines below that of a finding: its code, why, steps, fix, the calls that lead
-   * to it and related places.
+   * Returns the short lines below that of a finding: its code, why, steps, the calls that lead to
+   * it, related places and fix.
    */
   public List<String> details(Finding finding) {
-    List<String> lines = new ArrayList<>();
-    sources
-        .excerpt(finding)
-        .map(
-            text ->
-                new CodeFrame(text, finding.site()).print(new Palette(false), finding.severity()))
-        .ifPresent(frame -> lines.addAll(frame.lines().toList()));
-    lines.addAll(wrapped("why:", finding.why()));
-    String label = "how:";
-    for (String step : steps(finding)) {
-      lines.addAll(wrapped(label, step));
-      label = " ".repeat(label.length());
-    }
-    lines.addAll(wrapped("fix:", finding.fix()));
-    int number = 1;
-    for (RelatedSite call : finding.path()) {
-      lines.addAll(wrapped("call " + number++ + ":", labelled(call, finding)));
-    }
-    for (RelatedSite place : finding.related()) {
-      lines.addAll(wrapped("see:", labelled(place, finding)));
-    }
-    return lines;
-  }
-
-  private static String labelled(RelatedSite place, Finding finding) {
-    return "%s (%s)".formatted(place.label(), shortPlace(place.site(), finding.site()));
-  }
-
-  private static List<String> wrapped(String label, String text) {
-    if (text.isEmpty()) {
-      return List.of();
-    }
-    return WrappingStream.wrapped("  " + label + " " + Printable.oneLine(text).strip(), COLUMNS)
-        .lines()
-        .toList();
-  }
-
-  /** The name of a class tells it from others, while every module has an application.yml. */
-  private static String shortPlace(Site site, Site home) {
-    if (site.file().equals(home.file())) {
-      return "line " + site.startLine();
-    }
-    boolean byName = site.isInCode() && !JarPlaces.contains(site);
-    return (byName ? Folders.name(site.file()) : site.file()) + ":" + site.startLine();
+    return new MessageBody(new FindingGroup(List.of(finding)), sources, LAYOUT)
+        .paragraphs(Background.whole(finding)).stream()
+            .flatMap(paragraph -> paragraph.text().lines())
+            .toList();
   }
 
   /** Returns {@code /absolute/path:[line,column] coverage gap (kind): reason and remedy}. */
@@ -150,7 +147,10 @@ public final class MavenConsoleLines {
             group ->
                 "%s %s (%s): %s"
                     .formatted(
-                        position(group.site()), group.label(), group.checks(), group.text()));
+                        position(group.site()),
+                        group.label(),
+                        group.checks(),
+                        group.text() + group.code()));
   }
 
   /** Returns the line that counts the outcomes of each main check; empty without Kafka. */
@@ -187,7 +187,7 @@ public final class MavenConsoleLines {
   }
 
   /**
-   * Returns the line that closes the run.
+   * Returns the two lines that close the run.
    *
    * @param elapsed how long the run took; not told when empty
    */
@@ -195,7 +195,7 @@ public final class MavenConsoleLines {
     return summary(elapsed, result.summary().failOn());
   }
 
-  /** Returns the line that closes the run, for a module with a failing level of its own. */
+  /** Returns the two lines that close the run, for a module with a failing level of its own. */
   public String summary(Optional<Duration> elapsed, FailingLevel failOn) {
     List<CoverageGap> gaps = result.coverage().gaps();
     return (gaps.isEmpty() ? "" : "Not checked: " + SummaryLine.ofGaps(gaps) + ". ")

@@ -8,9 +8,11 @@ import dev.eoslint.analyzer.lint.suppression.Scopes;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.rule.Remedy;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -24,10 +26,31 @@ final class NamedItems {
   private final Set<Site> named;
   private final Set<Site> accepted;
 
-  /** Items with the same place and step. */
+  /** Items with the same place and step, or with the same cause. */
   record Group(List<CheckedItem> items) {
     Site site() {
-      return items.get(0).site();
+      return cause().map(Remedy.Cause::site).orElse(items.get(0).site());
+    }
+
+    /** Returns the cause that stands for the items, if they are at several places. */
+    private Optional<Remedy.Cause> cause() {
+      return items.get(0).cause().filter(any -> places().size() > 1);
+    }
+
+    private List<Site> places() {
+      return items.stream().map(CheckedItem::site).distinct().toList();
+    }
+
+    List<Remedy.Snippet> snippets() {
+      return items.stream().flatMap(item -> item.remedy().snippet().stream()).distinct().toList();
+    }
+
+    /** Returns the code of the steps, each line with a line feed in front. */
+    String code() {
+      return snippets().stream()
+          .flatMap(snippet -> FixCode.indented(snippet).stream())
+          .map("\n"::concat)
+          .collect(Collectors.joining());
     }
 
     String label() {
@@ -41,16 +64,38 @@ final class NamedItems {
           .collect(Collectors.joining(", "));
     }
 
-    /** Returns the reasons and the step. */
+    /** Returns the cause with its places, or else the reasons, and then the steps. */
     String text() {
       String reasons =
-          items.stream().map(CheckedItem::reason).distinct().collect(Collectors.joining(" "));
-      String step = items.get(0).step();
+          cause()
+              .map(shared -> shared.message() + " " + affected())
+              .orElseGet(() -> distinct(CheckedItem::reason));
+      String step = distinct(CheckedItem::step);
       return Printable.oneLine(step.isEmpty() ? reasons : reasons + " Fix: " + step);
+    }
+
+    private String affected() {
+      ShortPlaces names = new ShortPlaces(site(), places());
+      return "This affects %s%s."
+          .formatted(
+              FindingGroup.listed(places()).stream()
+                  .map(names::of)
+                  .distinct()
+                  .collect(Collectors.joining(", ")),
+              FindingGroup.countOfUnlisted(places()).map(" "::concat).orElse(""));
+    }
+
+    private String distinct(Function<CheckedItem, String> text) {
+      return items.stream().map(text).distinct().collect(Collectors.joining(" "));
     }
   }
 
+  /** Groups the items by their cause. */
   NamedItems(LintResult result) {
+    this(result, item -> item.cause().map(Object.class::cast).orElseGet(() -> placeAndStep(item)));
+  }
+
+  private NamedItems(LintResult result, Function<CheckedItem, Object> key) {
     MainCheckAccount account = result.coverage().mainChecks();
     List<CheckedItem> aside =
         account.items().stream()
@@ -64,19 +109,30 @@ final class NamedItems {
             .collect(Collectors.toSet());
     groups =
         Stream.concat(
-                grouped(account.unchecked()).filter(group -> !reported.contains(group.site())),
-                grouped(aside))
+                grouped(
+                    account.unchecked().stream()
+                        .filter(item -> !reported.contains(item.site()))
+                        .toList(),
+                    key),
+                grouped(aside, key))
             .toList();
     named = placesOf(Stream.concat(account.unchecked().stream(), aside.stream()));
     accepted =
         placesOf(account.items().stream().filter(item -> item.outcome() == Outcome.ACCEPTED));
   }
 
-  private static Stream<Group> grouped(List<CheckedItem> items) {
+  /** Returns the items with a group for each place. */
+  static NamedItems byPlace(LintResult result) {
+    return new NamedItems(result, NamedItems::placeAndStep);
+  }
+
+  private static Object placeAndStep(CheckedItem item) {
+    return List.of(item.site(), item.step());
+  }
+
+  private static Stream<Group> grouped(List<CheckedItem> items, Function<CheckedItem, Object> key) {
     return items.stream()
-        .collect(
-            Collectors.groupingBy(
-                item -> List.of(item.site(), item.step()), LinkedHashMap::new, Collectors.toList()))
+        .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()))
         .values()
         .stream()
         .map(Group::new);

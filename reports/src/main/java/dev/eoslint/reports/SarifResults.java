@@ -91,6 +91,7 @@ final class SarifResults {
     json.writeObjectFieldStart("properties");
     json.writeStringField("confidence", finding.confidence().word());
     JsonFields.evidence(json, finding);
+    JsonFields.fixCode(json, finding.remedy());
     json.writeEndObject();
   }
 

@@ -4,9 +4,11 @@ import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.Severity;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -22,16 +24,23 @@ final class ShownFindings {
   private final Map<String, Integer> omitted = new TreeMap<>();
 
   ShownFindings(LintResult result, boolean allInfos) {
-    Map<String, Integer> infos = new TreeMap<>();
+    Map<String, Set<Object>> messages = new TreeMap<>();
     for (Finding finding : result.inReadingOrder()) {
       if (allInfos
           || finding.severity() != Severity.INFO
-          || infos.merge(finding.rule(), 1, Integer::sum) <= INFOS_PER_RULE) {
+          || admit(finding, messages.computeIfAbsent(finding.rule(), rule -> new HashSet<>()))) {
         shown.add(finding);
       } else {
         omitted.merge(finding.rule(), 1, Integer::sum);
       }
     }
+  }
+
+  /** Returns whether an info joins one of its rule's messages, or there is room to add its own. */
+  private static boolean admit(Finding info, Set<Object> messages) {
+    Object message = info.remedy().cause().map(Object.class::cast).orElse(info);
+    return messages.contains(message)
+        || (messages.size() < INFOS_PER_RULE && messages.add(message));
   }
 
   /** Returns them in reading order. */

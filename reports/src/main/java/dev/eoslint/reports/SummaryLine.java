@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The last line of a run: what was analyzed, what was found and what was not checked. */
+/** The last two lines of a run: what was analyzed, and what was found. */
 final class SummaryLine {
 
   private SummaryLine() {}
@@ -37,7 +37,7 @@ final class SummaryLine {
   static String of(
       LintResult result, Optional<Duration> elapsed, Commands commands, FailingLevel failOn) {
     StringBuilder line = new StringBuilder(analyzed(result, elapsed));
-    line.append(understood(result)).append(' ').append(outcome(result));
+    line.append(understood(result)).append('\n').append(outcome(result));
     Severity minimum = result.summary().minimumSeverity();
     if (minimum == Severity.INFO) {
       line.append(underStrict(result.countLowered(), commands, failOn));
@@ -165,10 +165,11 @@ final class SummaryLine {
     if (!known.preexisting().isEmpty()) {
       parts.add(known.preexisting().size() + " from before this change");
     }
-    if (outside > 0) {
-      parts.add(outside + " outside the selection");
-    }
-    return String.join(", ", parts) + ".";
+    return String.join(", ", parts)
+        + "."
+        + (outside == 0
+            ? ""
+            : " Other parts of the project have %s.".formatted(counted(outside, "finding")));
   }
 
   private static String below(Severity minimum, Commands commands) {

@@ -89,6 +89,8 @@ public record WhyReport(String file, OptionalInt line, boolean json, String tool
     JsonFields.evidence(out, finding);
     out.writeStringField("message", finding.message());
     out.writeStringField("why", finding.why());
+    out.writeStringField("fix", finding.fix());
+    JsonFields.remedy(out, finding.remedy());
     JsonFields.location(out, finding.site());
   }
 

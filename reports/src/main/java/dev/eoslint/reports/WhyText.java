@@ -66,7 +66,14 @@ record WhyText(Why why, String file, boolean oneLine) {
     for (Finding finding : why.findings()) {
       lines.add("Finding at " + describe(finding));
       lines.addAll(labeled("why", finding.why()));
+      String label = "  how: ";
+      for (String step : new Steps(finding.counterexample(), finding.site()).lines()) {
+        lines.add(label + step);
+        label = " ".repeat(label.length());
+      }
       lines.addAll(labeled("fix", finding.fix()));
+      finding.remedy().snippet().map(FixCode::indented).ifPresent(lines::addAll);
+      finding.path().forEach(it -> lines.add("  call: " + place(it.site()) + ": " + it.label()));
       finding.related().forEach(it -> lines.add("  see: " + place(it.site()) + ": " + it.label()));
     }
     for (SuppressedFinding each : why.suppressed()) {
@@ -97,6 +104,11 @@ record WhyText(Why why, String file, boolean oneLine) {
                               "grounds", grounds.word() + ". Assumption: " + grounds.assumption())
                               .stream()),
               labeled("fix", item.step()).stream())
+          .forEach(line -> lines.add("  " + line));
+      item.remedy()
+          .snippet()
+          .map(FixCode::indented)
+          .orElse(List.of())
           .forEach(line -> lines.add("  " + line));
     }
     return lines;

@@ -52,9 +52,13 @@ final class Wording {
       lines.add("Fix: " + finding.fix());
     }
     for (RelatedSite place : finding.related()) {
-      lines.add("See: " + paths.position(place.site()) + ": " + place.label());
+      lines.add(see(place, paths));
     }
     return lines;
+  }
+
+  static String see(RelatedSite place, SitePaths paths) {
+    return "See: " + paths.position(place.site()) + ": " + place.label();
   }
 
   static String counted(long count, String noun) {

@@ -18,7 +18,7 @@ public final class WrappingStream extends OutputStream {
 
   /** A row of a code frame, indented code other than a numbered step, or a row of a table. */
   private static final Pattern PREFORMATTED =
-      Pattern.compile("^ +\\d* \\| |^ {4,}+(?!\\d+\\. )|\\S {2}");
+      Pattern.compile("^ +(?:\\S*\\d)? \\| |^ {4,}+(?!\\d+\\. )|\\S {2}");
 
   /** What continuation lines are indented by: blanks, a label, and a number or a bullet. */
   private static final Pattern LEAD =

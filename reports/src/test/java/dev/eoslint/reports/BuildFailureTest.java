@@ -34,27 +34,24 @@ final class BuildFailureTest {
             "  A.java:1: warning: Something is wrong here. It should be right. (a-rule)",
             "  application.yml:1: warning: Something is wrong here. It should be right. (a-rule)",
             "The report 'eoslint.sarif' has the details.",
-            "To fix a finding, follow its 'fix:' line.",
-            "To see what it rests on: mvn eoslint:why -Deoslint.at=B.java:1",
-            "To accept one, give the reason in a comment, as above line 1 of B.java:",
-            "    // eoslint:ignore[a-rule] REASON",
-            "or above line 1 of application.yml:",
-            "    # eoslint:ignore[a-rule] REASON",
+            "To see why a line is reported: mvn eoslint:why -Deoslint.at=B.java:1",
+            "To accept a finding, add a comment, as above line 1 of B.java: // eoslint:ignore[a-rule] REASON",
+            "  or above line 1 of application.yml: # eoslint:ignore[a-rule] REASON",
             "To accept all current findings, and fail only on new ones: mvn eoslint:baseline");
   }
 
   @Test
-  void namesFiveFindingsAndCountsTheRest() {
-    for (char name = 'A'; name <= 'G'; name++) {
+  void namesTenCausesAndCountsTheRest() {
+    for (char name = 'A'; name <= 'L'; name++) {
       add(name + ".java", "class " + name + " {}", Severity.WARNING);
     }
 
-    assertThat(message()).contains("E.java:1: warning", "and 2 more").doesNotContain("F.java");
+    assertThat(message()).contains("J.java:1: warning", "and 2 more").doesNotContain("K.java");
   }
 
   @Test
   void namesEveryFailingFindingInAQuietBuild() {
-    for (char name = 'A'; name <= 'G'; name++) {
+    for (char name = 'A'; name <= 'L'; name++) {
       add(name + ".java", "class " + name + " {}", Severity.WARNING);
     }
 
@@ -65,7 +62,7 @@ final class BuildFailureTest {
                 result.build(),
                 new BuildFailure.Mode(/* quiet= */ true, /* failFast= */ true));
 
-    assertThat(message.lines()).filteredOn(line -> line.contains(":1: warning")).hasSize(7);
+    assertThat(message.lines()).filteredOn(line -> line.contains(":1: warning")).hasSize(12);
   }
 
   @Test

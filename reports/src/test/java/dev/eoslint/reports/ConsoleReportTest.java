@@ -57,7 +57,8 @@ final class ConsoleReportTest {
             """
             pom.xml:1:1: note: The Kafka version is not known.
             src/main/java/com/acme/orders/Broken.java:1:1: incomplete: The file cannot be parsed.
-            Analyzed 42 files (3 in depth). 1 error, 1 warning, 1 suppressed. The analysis is\
+            Analyzed 42 files (3 in depth).
+            1 error, 1 warning, 1 suppressed. The analysis is\
              incomplete. To learn more: eoslint explain\
              pipeline-reads-uncommitted
             """);

@@ -16,6 +16,7 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.commonmark.ext.autolink.AutolinkExtension;
 import org.commonmark.parser.Parser;
@@ -78,6 +79,41 @@ final class CounterexampleReportsTest {
                    5. the charge never happens (line 5)
               fix: Mark it afterward.
             """);
+  }
+
+  @Test
+  void stepsThatOnlyRunTheCodeAgainAreLeftToWhyAndJson() {
+    Counterexample twice =
+        new Counterexample(
+            List.of(
+                new Step(Kind.ACTION, at(BILLING, 1), "it arrives"),
+                new Step(Kind.ACTION, at(BILLING, 4), "it is written"),
+                new Step(Kind.FAULT, at(BILLING, 4), "the process stops"),
+                new Step(Kind.RECOVERY, at(BILLING, 1), "it arrives again"),
+                new Step(Kind.HARM, at(BILLING, 4), "it is written again")));
+
+    assertThat(frames(twice)).contains("calls Billing.on").doesNotContain("the process stops");
+    assertThat(written(ReportFormat.MARKDOWN, twice)).doesNotContain("the process stops");
+    assertThat(written(ReportFormat.JSON, twice)).contains("the process stops");
+    assertThat(
+            Written.text(
+                new WhyReport(BILLING, OptionalInt.of(4), false, "1"),
+                ChargeSample.in(root, twice)))
+        .contains("3. the process stops");
+  }
+
+  @Test
+  void aCaughtFailureOnlyNamesWhatIsLost() {
+    Counterexample caught =
+        new Counterexample(
+            List.of(
+                new Step(Kind.FAULT, at(BILLING, 3), "the POST fails"),
+                new Step(Kind.ACTION, at(BILLING, 4), "the failure is caught"),
+                new Step(Kind.HARM, at(BILLING, 3), "the POST is lost")));
+
+    assertThat(frames(caught))
+        .contains("Billing.java:3:3: the POST is lost")
+        .doesNotContain("how:");
   }
 
   @Test

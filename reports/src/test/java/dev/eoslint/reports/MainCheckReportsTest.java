@@ -3,6 +3,7 @@ package dev.eoslint.reports;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.eoslint.analyzer.lint.KnownFindings;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.account.CheckedItem;
@@ -13,6 +14,7 @@ import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.PassGrounds;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.rule.Remedy;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -173,6 +175,42 @@ final class MainCheckReportsTest {
                 result.withKnown(
                     new KnownFindings(List.of(first), List.of(second), List.of()), List.of())))
         .contains("effects 1 accepted");
+  }
+
+  @Test
+  void itemsOfOneCauseShareAMessageExceptInTheOneLineLayout() throws IOException {
+    Remedy remedy =
+        new Remedy(
+            Optional.of(Remedy.Snippet.java("accept();")),
+            Optional.of(new Remedy.Cause(line(9), "'Platform' was not read.")));
+    LintResult result =
+        result(
+            IntStream.rangeClosed(1, 6)
+                .mapToObj(
+                    number ->
+                        new CheckedItem(
+                            MainCheck.EFFECTS,
+                            line(number),
+                            Outcome.NOT_CHECKED,
+                            "Unknown.",
+                            "Add its jar.",
+                            false,
+                            List.of(),
+                            Optional.empty(),
+                            remedy))
+                .toList());
+    JsonNode json = Written.parsed(text(new JsonReport("1"), result));
+
+    assertThat(new MavenConsoleLines(result).mainCheckItems())
+        .singleElement()
+        .asString()
+        .contains("A.java:[9,1]")
+        .endsWith(
+            "'Platform' was not read. This affects line 1, line 2, line 3, line 4 and 2 more. Fix: Add its jar.\n    accept();");
+    assertThat(text(new MarkdownReport(), result)).containsOnlyOnce("accept();");
+    assertThat(console(result).lines()).filteredOn(line -> line.contains("Unknown.")).hasSize(6);
+    assertThat(json.at("/mainChecks/5/cause/location/startLine").asInt()).isEqualTo(9);
+    assertThat(Written.schemaErrors("eoslint-report-1.schema.json", json)).isEmpty();
   }
 
   private static Site line(int line) {

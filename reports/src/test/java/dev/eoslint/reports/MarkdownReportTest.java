@@ -91,7 +91,7 @@ final class MarkdownReportTest {
   void fitsIntoACommentAndCountsTheRest() {
     ResultBuilder result = new ResultBuilder(root);
     for (int index = 0; index < 100; index++) {
-      result.finding(finding("a-rule", Site.startOf("A.java"), "a".repeat(1000)));
+      result.finding(finding("a-rule", Site.startOf("A" + index + ".java"), "a".repeat(1000)));
     }
     String page = Written.text(new MarkdownReport(), result.build());
     long shown = page.lines().filter(line -> line.startsWith("- ")).count();

@@ -55,9 +55,8 @@ final class MavenConsoleLinesTest {
     assertThat(details("The offset is committed. ".repeat(5), "Wait for it."))
         .containsExactly(
             "  1 | send(\"*******\");",
-            "    | ^^^^",
-            "  why: " + "The offset is committed. ".repeat(3) + "The offset is",
-            "       committed. The offset is committed.",
+            "  why: " + "The offset is committed. ".repeat(4) + "The offset is",
+            "       committed.",
             "  fix: Wait for it.");
   }
 
@@ -83,8 +82,8 @@ final class MavenConsoleLinesTest {
 
   @Test
   void noBreakTurnsTextIntoACommand() {
-    assertThat(details("x".repeat(90) + " ::error::a", "b\n::error::c ##[d] \u001B"))
-        .hasSize(5)
+    assertThat(details("x".repeat(110) + " ::error::a", "b\n::error::c ##[d] \u001B"))
+        .hasSize(4)
         .allSatisfy(
             line ->
                 assertThat(line.strip())

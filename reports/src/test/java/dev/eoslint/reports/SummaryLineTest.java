@@ -25,7 +25,7 @@ final class SummaryLineTest {
   @Test
   void saysThatNoClientWasRecognized() {
     assertThat(summary(new ResultBuilder(root).build()))
-        .isEqualTo("Analyzed 42 files (3 in depth). Recognized no Kafka clients. No findings.");
+        .isEqualTo("Analyzed 42 files (3 in depth). Recognized no Kafka clients.\nNo findings.");
   }
 
   @Test
@@ -45,7 +45,7 @@ final class SummaryLineTest {
 
     assertThat(summary(result))
         .isEqualTo(
-            "Analyzed 1 file (0 in depth). Nothing here uses Kafka, so there was nothing to"
+            "Analyzed 1 file (0 in depth).\nNothing here uses Kafka, so there was nothing to"
                 + " check.");
   }
 
@@ -61,7 +61,7 @@ final class SummaryLineTest {
 
     assertThat(summary(result))
         .isEqualTo(
-            "Analyzed 42 files (3 in depth). 2 errors, 1 warning, 1 info. To learn more: eoslint"
+            "Analyzed 42 files (3 in depth).\n2 errors, 1 warning, 1 info. To learn more: eoslint"
                 + " explain b-rule");
   }
 

@@ -1,0 +1,161 @@
+package dev.eoslint.reports;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toList;
+
+import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.rule.RelatedSite;
+import dev.eoslint.analyzer.rule.Remedy;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/** The lines below the heading of a message in a console or build log. They end with the fix. */
+final class MessageBody {
+
+  /**
+   * What differs between a console and Maven's log.
+   *
+   * @param columns where prose breaks
+   * @param frame prints the source of a finding
+   * @param related words a related place
+   */
+  record Layout(
+      Palette palette,
+      Commands commands,
+      int columns,
+      Function<CodeFrame, String> frame,
+      BiFunction<RelatedSite, ShortPlaces, String> related) {}
+
+  private final FindingGroup group;
+  private final Sources sources;
+  private final Layout layout;
+  private final ShortPlaces places;
+
+  MessageBody(FindingGroup group, Sources sources, Layout layout) {
+    this.group = group;
+    this.sources = sources;
+    this.layout = layout;
+    this.places = group.shortPlaces();
+  }
+
+  List<Paragraph> paragraphs(Background background) {
+    List<Paragraph> paragraphs = new ArrayList<>();
+    paragraphs.add(Paragraph.always(group.cause().isPresent() ? table() : frameAndOthers()));
+    paragraphs.add(new Paragraph(labeled("why", group.why()), ""));
+    paragraphs.add(Paragraph.always(lines(background)));
+    Map<String, List<FindingGroup.Fix>> byText =
+        group.fixes().stream()
+            .collect(groupingBy(FindingGroup.Fix::text, LinkedHashMap::new, toList()));
+    byText.values().forEach(alike -> paragraphs.addAll(fix(alike, byText.size() > 1)));
+    return paragraphs;
+  }
+
+  private String frameAndOthers() {
+    return frameOf(group.first()).map(layout.frame()).orElse("")
+        + labeled("also", inOneLine(group.places()));
+  }
+
+  /** Lists the places of a cause, with their code if that tells them apart. */
+  private String table() {
+    List<Finding> listed = FindingGroup.listed(group.places());
+    if (listed.stream().map(this::codeAt).distinct().count() == 1) {
+      return labeled("at", inOneLine(group.places()));
+    }
+    int width = listed.stream().map(this::nameOf).mapToInt(DisplayWidth::of).max().orElse(0);
+    StringBuilder table = new StringBuilder();
+    for (Finding member : listed) {
+      String name = nameOf(member);
+      String margin = "  " + name + " ".repeat(width - DisplayWidth.of(name)) + " | ";
+      table.append(layout.palette().guide(margin));
+      table.append(codeAt(member)).append(group.otherRuleOf(member)).append('\n');
+    }
+    return table + countOfUnlisted(group.places()).map(count -> "  " + count + "\n").orElse("");
+  }
+
+  private String nameOf(Finding member) {
+    return Printable.oneLine(places.withFile(member.site()));
+  }
+
+  private String codeAt(Finding member) {
+    return frameOf(member).map(CodeFrame::code).orElse("");
+  }
+
+  private Optional<CodeFrame> frameOf(Finding member) {
+    return sources.excerpt(member).map(text -> new CodeFrame(text, member.site()));
+  }
+
+  private String inOneLine(List<Finding> members) {
+    return FindingGroup.listed(members).stream()
+            .map(member -> group.placeOf(member) + group.otherRuleOf(member))
+            .distinct()
+            .collect(joining(", "))
+        + countOfUnlisted(members).map(" "::concat).orElse("");
+  }
+
+  private Optional<String> countOfUnlisted(List<Finding> members) {
+    return FindingGroup.countOfUnlisted(members)
+        .map(count -> "%s (%s lists all)".formatted(count, layout.commands().verbose()));
+  }
+
+  private String lines(Background background) {
+    StringBuilder lines = new StringBuilder();
+    for (String step : new Steps(background.steps(), group.site()).lines()) {
+      lines.append(
+          lines.isEmpty() ? labeled("how", step) : wrapped(" ".repeat("  how: ".length()) + step));
+    }
+    int number = 1;
+    for (RelatedSite call : background.calls()) {
+      lines.append(labeled("call " + number++, layout.related().apply(call, places)));
+    }
+    for (RelatedSite place : background.related()) {
+      lines.append(labeled("see", layout.related().apply(place, places)));
+    }
+    return lines.toString();
+  }
+
+  /** Returns the text that some fixes share, and the code of each. */
+  private List<Paragraph> fix(List<FindingGroup.Fix> alike, boolean oneOfSeveral) {
+    List<Finding> members = alike.stream().flatMap(fix -> fix.members().stream()).toList();
+    String scope = oneOfSeveral ? group.scopeOf(members) + " " : "";
+    List<Paragraph> paragraphs = new ArrayList<>();
+    paragraphs.add(Paragraph.always(labeled("fix", scope + alike.get(0).text())));
+    for (FindingGroup.Fix fix : alike) {
+      if (fix.snippet().isPresent()) {
+        if (alike.size() > 1) {
+          paragraphs.add(Paragraph.always(note(group.scopeOf(fix.members()))));
+        }
+        paragraphs.add(code(fix.snippet().get()));
+      }
+    }
+    return paragraphs;
+  }
+
+  private Paragraph code(Remedy.Snippet snippet) {
+    String code = FixCode.indented(snippet).stream().map(line -> line + "\n").collect(joining());
+    return snippet.text().contains("\n")
+        ? new Paragraph(
+            code, note("The code is shown above, for %s.".formatted(places.withFile(group.site()))))
+        : Paragraph.always(code);
+  }
+
+  private static String note(String text) {
+    return " ".repeat("  fix: ".length()) + Printable.oneLine(text) + "\n";
+  }
+
+  private String labeled(String label, String text) {
+    return text.isEmpty()
+        ? ""
+        : wrapped(
+            "  " + layout.palette().guide(label + ":") + " " + Printable.oneLine(text).strip());
+  }
+
+  private String wrapped(String line) {
+    return WrappingStream.wrapped(line, layout.columns()) + "\n";
+  }
+}
