@@ -40,6 +40,21 @@ final class SearchCostTest {
   }
 
   @Test
+  void aSearchThatRunsOutOfBudgetLeavesItsRetryOpen() {
+    Op work =
+        block(
+            seen(),
+            code.access(Step.Repetition.ABSORBED, null, new Step.Write("inbox", Step.Change.PUT)),
+            code.send(Step.Binding.THREAD, Step.Completion.FUTURE));
+    Op endless =
+        new Op.Block(Collections.nCopies(2_000, new Op.Block(Collections.nCopies(2_000, FLAG))));
+
+    assertThat(ModelChecker.check(code.transactionalListener(work)).openRetries()).isEmpty();
+    assertThat(ModelChecker.check(code.transactionalListener(work, endless)).openRetries())
+        .hasSize(1);
+  }
+
+  @Test
   void aFlagThatIsOnlySetAroundOneWriteGivesItAClassOfItsOwn() {
     Op work = block(set(false), writes(5), set(true), writes(1), set(false), writes(5));
     Op unlessFlagged = code.when(FLAG, Op.NOTHING, rethrow());

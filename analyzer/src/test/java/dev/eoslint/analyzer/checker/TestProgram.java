@@ -50,12 +50,22 @@ public final class TestProgram {
   }
 
   public Program listener(Container.Commit commit, Container.Outcome outcome, Op... body) {
+    return inContainer(commit, outcome, /* transactional= */ false, body);
+  }
+
+  public Program transactionalListener(Op... body) {
+    return inContainer(
+        Container.Commit.ON_RETURN, Container.Outcome.REDELIVERED, /* transactional= */ true, body);
+  }
+
+  private Program inContainer(
+      Container.Commit commit, Container.Outcome outcome, boolean transactional, Op... body) {
     Site site = site();
     Container container =
         new Container(
             site,
             commit,
-            /* transactional= */ false,
+            transactional,
             /* batch= */ false,
             /* awaitsResult= */ false,
             /* ordersAcknowledgments= */ false,

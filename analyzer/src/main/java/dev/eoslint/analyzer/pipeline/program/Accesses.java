@@ -101,7 +101,11 @@ public final class Accesses {
             .map(known -> known.kind().domain() == FailureDomain.RELATIONAL_DATABASE)
             .orElse(store.startsWith(FailureDomain.RELATIONAL_DATABASE.name()));
     if ((effect.filter(Accesses::expectsViolation).isPresent()
-            || (write.isPresent() && meanings.uncheckedInsertAt(place).isPresent()))
+            || (write.isPresent()
+                && meanings
+                    .uncheckedInsertAt(place)
+                    .filter(CallMeanings.UncheckedInsert::afterLookup)
+                    .isPresent()))
         && write
             .filter(known -> known.change() == Change.UPDATE || known.change() == Change.AMOUNT)
             .isEmpty()) {

@@ -238,7 +238,7 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
             .filter(any -> !shape.writes() && !shape.readsSeveralTables())
             .map(text -> WhereClause.criteriaOf(text, constants(state)))
             .orElseGet(List::of),
-        ONE_ROW.contains(call.method()) && !shape.mayAggregate());
+        ONE_ROW.contains(call.method()) && !shape.mayAlwaysAnswer());
   }
 
   private Optional<String> onlyText(State state) {

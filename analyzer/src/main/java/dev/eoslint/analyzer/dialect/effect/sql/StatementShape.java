@@ -166,10 +166,11 @@ public final class StatementShape {
     return words.contains("join") || Collections.frequency(words, "from") > 1;
   }
 
-  /** Returns whether a query may have a result without any matching row, as one for a count has. */
-  public boolean mayAggregate() {
-    return !writes()
-        && (!words.contains("from") || words.subList(0, words.indexOf("from")).contains("("));
+  /** Returns whether it may have a result whatever is stored, as a count or an upsert has. */
+  public boolean mayAlwaysAnswer() {
+    return writes()
+        ? inserts() && updates()
+        : !words.contains("from") || words.subList(0, words.indexOf("from")).contains("(");
   }
 
   /** Returns the column of a query that selects exactly one. */
