@@ -63,6 +63,7 @@ import dev.eoslint.analyzer.model.TransactionalOffsets;
 import dev.eoslint.analyzer.model.UncheckedSend;
 import dev.eoslint.analyzer.model.UnobservedSend;
 import dev.eoslint.analyzer.model.UnreadCall;
+import dev.eoslint.analyzer.model.UnreadInput;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -138,7 +139,8 @@ public final class Linker {
             parts.merge(each -> each.evident().switchedOff(), SwitchedOffCall::site),
             parts.merge(each -> each.evident().senderEffects(), SenderEffect::transaction),
             parts.merge(each -> each.evident().senderCalls(), SenderCall::site),
-            parts.merge(each -> each.evident().entityChanges(), EntityChange::site)));
+            parts.merge(each -> each.evident().entityChanges(), EntityChange::site),
+            parts.merge(each -> each.evident().unreadInputs(), UnreadInput::place)));
   }
 
   private static ProtocolFaults faults(Parts<ProtocolFaults> parts) {

@@ -66,6 +66,7 @@ import dev.eoslint.analyzer.model.TransactionalOffsets;
 import dev.eoslint.analyzer.model.UnmanagedContainer;
 import dev.eoslint.analyzer.model.UnobservedSend;
 import dev.eoslint.analyzer.model.UnreadCall;
+import dev.eoslint.analyzer.model.UnreadInput;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
@@ -284,7 +285,8 @@ public final class ModelAssembly {
             facts.seen(SwitchedOffCall.class),
             facts.seen(SenderEffect.class),
             facts.seen(SenderCall.class),
-            facts.seen(EntityChange.class)));
+            facts.seen(EntityChange.class),
+            facts.seen(UnreadInput.class)));
   }
 
   private ProducerCall call(ProducerCallFact seen) {

@@ -4,11 +4,14 @@ import dev.eoslint.analyzer.lint.account.CheckedItem;
 import dev.eoslint.analyzer.lint.account.CheckedItem.Outcome;
 import dev.eoslint.analyzer.lint.account.MainCheck;
 import dev.eoslint.analyzer.lint.account.MainCheckAccount;
+import dev.eoslint.analyzer.lint.account.SharedCause;
 import dev.eoslint.analyzer.lint.suppression.RuleName;
 import dev.eoslint.analyzer.lint.suppression.Scopes;
 import dev.eoslint.analyzer.lint.suppression.Suppression;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.UnreadInput;
 import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.rule.Remedy;
 import dev.eoslint.analyzer.source.SourceTree;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -22,12 +25,18 @@ import java.util.stream.Stream;
 /** Applies the suppressions of a run to the items of the main checks. */
 final class ItemSuppressions {
   private final MainCheckAccount account;
+  private final List<SharedCause> causes;
   private final Suppressions suppressions;
   private final List<String> rules;
   private final Map<CheckedItem, String> reasons = new LinkedHashMap<>();
 
   /** Finds the suppressions of the items that were not checked, and marks them as used. */
-  ItemSuppressions(MainCheckAccount account, Suppressions suppressions, RuleCatalogue catalogue) {
+  ItemSuppressions(
+      MainCheckAccount account,
+      List<SharedCause> causes,
+      Suppressions suppressions,
+      RuleCatalogue catalogue) {
+    this.causes = causes;
     this.account = account;
     this.suppressions = suppressions;
     this.rules = catalogue.names();
@@ -40,12 +49,48 @@ final class ItemSuppressions {
         }
       }
     }
+    for (SharedCause cause : causes) {
+      suppressions.all().stream()
+          .filter(suppression -> isAbout(cause, suppression))
+          .forEach(suppression -> applyToAll(suppression, cause));
+    }
+  }
+
+  /**
+   * Returns whether a suppression is meant for all places of a cause. One that also covers a place
+   * has to say so, because its author may have reviewed only that place.
+   */
+  private boolean isAbout(SharedCause cause, Suppression suppression) {
+    if (cause.uses().stream().noneMatch(use -> reaches(suppression, use.origin()))) {
+      return false;
+    }
+    if (suppression.reason().startsWith(AcceptingComment.ALL_USES)) {
+      return suppression.reason().length() > AcceptingComment.ALL_USES.length();
+    }
+    return suppression.form() == Suppression.Form.COMMENT
+        && Stream.concat(
+                cause.uses().stream().map(UnreadInput::place),
+                account.items().stream().map(CheckedItem::site))
+            .noneMatch(place -> reaches(suppression, place));
+  }
+
+  private void applyToAll(Suppression suppression, SharedCause cause) {
+    List<RuleName> names =
+        suppression.rules().stream().filter(name -> name.accepts(MainCheckAccount.RULE)).toList();
+    // It is used even without items, which a run on some files may lack.
+    names.forEach(suppressions::markUsed);
+    if (!names.isEmpty()) {
+      Optional<Remedy.Cause> heading = Optional.of(cause.heading());
+      account.unchecked().stream()
+          .filter(item -> item.cause().equals(heading))
+          .forEach(item -> apply(suppression, item));
+    }
   }
 
   /** An item on a whole file stays at its start when a comment is put there. */
   private static boolean reaches(Suppression suppression, Site site) {
     return suppression.scope().contains(Scopes.start(site))
-        || (suppression.isAtTop() && site.equals(Site.startOf(site.file())));
+        || (suppression.isAtTop() && site.equals(Site.startOf(suppression.site().file())));
   }
 
   private void apply(Suppression suppression, CheckedItem item) {
@@ -83,7 +128,7 @@ final class ItemSuppressions {
                 reasons.keySet().stream().filter(item -> silenced.containsKey(item.site())))
             .toList();
     for (Finding finding :
-        runner.judgeUnweighed(NotChecked.class, () -> NotChecked.in(items, sources))) {
+        runner.judgeUnweighed(NotChecked.class, () -> NotChecked.in(items, causes, sources))) {
       suppressions.add(finding, Optional.ofNullable(silenced.get(finding.site())));
     }
   }

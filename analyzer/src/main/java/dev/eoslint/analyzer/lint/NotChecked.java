@@ -2,17 +2,23 @@ package dev.eoslint.analyzer.lint;
 
 import dev.eoslint.analyzer.lint.account.CheckedItem;
 import dev.eoslint.analyzer.lint.account.MainCheckAccount;
-import dev.eoslint.analyzer.lint.suppression.SuppressionInsertion;
-import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.lint.account.SharedCause;
+import dev.eoslint.analyzer.lint.account.UncheckedPlace;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Problem;
+import dev.eoslint.analyzer.rule.Remedy;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.analyzer.source.SourceTree;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.TreeMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reports the places that a main check could not decide. It runs only with failOnUnchecked. */
 @RuleInfo(
@@ -23,51 +29,78 @@ import java.util.stream.Collectors;
     confidence = Confidence.HIGH,
     tags = {"coverage"})
 final class NotChecked {
+
+  private static final int MOST_SENTENCES = 2;
+  private static final int LONGEST_FIX = 240;
+  private static final Pattern SENTENCE_BREAK = Pattern.compile("(?<=\\.) (?=\\p{Lu})");
+
   private NotChecked() {}
 
   /** Returns one problem for each place of the items. */
-  static List<Problem> in(List<CheckedItem> unchecked, SourceTree sources) {
-    return unchecked.stream()
-        .collect(Collectors.groupingBy(CheckedItem::site, TreeMap::new, Collectors.toList()))
-        .values()
-        .stream()
-        .map(here -> problem(here, sources))
+  static List<Problem> in(
+      List<CheckedItem> unchecked, List<SharedCause> causes, SourceTree sources) {
+    List<UncheckedPlace> places = UncheckedPlace.of(unchecked);
+    Map<Remedy.Cause, Long> counts =
+        places.stream()
+            .flatMap(place -> place.remedy().cause().stream())
+            .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
+    Map<Remedy.Cause, AcceptingComment> shared = new HashMap<>();
+    causes.stream()
+        .map(SharedCause::heading)
+        .filter(cause -> counts.getOrDefault(cause, 0L) > 1)
+        .forEach(
+            cause ->
+                AcceptingComment.ofCause(cause.site(), sources)
+                    .ifPresent(comment -> shared.put(cause, comment)));
+    return places.stream()
+        .map(
+            place ->
+                problem(
+                    place,
+                    place
+                        .remedy()
+                        .cause()
+                        .map(shared::get)
+                        .or(() -> AcceptingComment.ofPlace(place.site(), sources))))
         .toList();
   }
 
-  private static Problem problem(List<CheckedItem> here, SourceTree sources) {
-    Site site = here.get(0).site();
-    return Problem.at(
-            site,
-            "This was not checked for %s."
-                .formatted(joined(here, item -> item.check().word(), " and ")))
-        .withWhy(joined(here, CheckedItem::reason, " "))
-        .withFix(joined(here, CheckedItem::step, " ") + " " + acceptance(site, sources));
+  /** Returns the problem of a place. The advice that does not fit into its fix ends its why. */
+  private static Problem problem(UncheckedPlace place, Optional<AcceptingComment> comment) {
+    Problem bare = Problem.at(place.site(), place.unknown()).withWhy(place.reason());
+    Problem problem = place.remedy().cause().map(bare::printedUnder).orElse(bare);
+    Optional<Remedy.Snippet> code = place.remedy().snippet();
+    if (code.isEmpty() && comment.isPresent()) {
+      String fix = place.step() + " " + comment.get().introduction();
+      if (fits(sentencesOf(fix))) {
+        return problem.withFix(fix).withSnippet(comment.get().code());
+      }
+    }
+    List<String> steps = sentencesOf(place.step());
+    List<String> advice = new ArrayList<>(steps);
+    advice.add(
+        comment
+            .map(AcceptingComment::quotation)
+            .orElse("After a review, you can add it to the baseline."));
+    // Code must follow the sentence that introduces it.
+    int inFix = code.isPresent() ? steps.size() : advice.size();
+    while (inFix > 1 && !fits(advice.subList(0, inFix))) {
+      inFix--;
+    }
+    return code.map(problem::withSnippet)
+        .orElse(problem)
+        .withFix(String.join(" ", advice.subList(0, inFix)))
+        .withWhy(
+            Stream.concat(Stream.of(place.reason()), advice.stream().skip(inFix))
+                .collect(Collectors.joining(" ")));
   }
 
-  private static String joined(
-      List<CheckedItem> items, Function<CheckedItem, String> text, String separator) {
-    return items.stream().map(text).distinct().collect(Collectors.joining(separator));
+  private static List<String> sentencesOf(String text) {
+    return SENTENCE_BREAK.splitAsStream(text).distinct().toList();
   }
 
-  /** A JSON file, a jar or a Scala file takes no suppression. */
-  private static String acceptance(Site site, SourceTree sources) {
-    return sources
-        .file(site.file())
-        .map(sources::text)
-        .flatMap(
-            text ->
-                site.equals(Site.startOf(site.file()))
-                    ? SuppressionInsertion.atTop(MainCheckAccount.RULE, text)
-                    : SuppressionInsertion.of(MainCheckAccount.RULE, site.startLine(), text))
-        .map(
-            comment ->
-                "Or review it, and add '%s' above %s."
-                    .formatted(
-                        (comment.beforeReason() + "<reason>" + comment.afterReason()).strip(),
-                        comment.line() == site.startLine()
-                            ? "this line"
-                            : "line " + comment.line()))
-        .orElse("Or review it, and add it to the baseline.");
+  private static boolean fits(List<String> sentences) {
+    return sentences.size() <= MOST_SENTENCES
+        && String.join(" ", sentences).length() <= LONGEST_FIX;
   }
 }

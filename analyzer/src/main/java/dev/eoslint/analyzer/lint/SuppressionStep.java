@@ -4,14 +4,17 @@ import dev.eoslint.analyzer.analysis.ReadApplication;
 import dev.eoslint.analyzer.kotlin.KotlinText;
 import dev.eoslint.analyzer.lint.account.CheckedItem;
 import dev.eoslint.analyzer.lint.account.MainCheckAccount;
+import dev.eoslint.analyzer.lint.account.SharedCause;
 import dev.eoslint.analyzer.lint.suppression.SuppressionReader;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.UnreadInput;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.SourceTree;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,16 +30,19 @@ record SuppressionStep(
    * @param allRead whether the analysis is complete, so that a suppression can be called unused
    */
   Result run(List<Finding> judged, MainCheckAccount account, boolean allRead) {
+    List<SharedCause> causes = account.surveyed() ? SharedCause.allIn(read) : List.of();
     Set<String> files =
-        Stream.concat(
+        Stream.of(
                 judged.stream().map(Finding::site),
-                account.unchecked().stream().map(CheckedItem::site))
+                account.unchecked().stream().map(CheckedItem::site),
+                causes.stream().flatMap(cause -> cause.uses().stream()).map(UnreadInput::origin))
+            .flatMap(Function.identity())
             .map(Site::file)
             .collect(Collectors.toSet());
     Suppressions suppressions =
         new Suppressions(new SuppressionReader(sources).read(files), catalogue);
     suppressions.divide(judged);
-    ItemSuppressions items = new ItemSuppressions(account, suppressions, catalogue);
+    ItemSuppressions items = new ItemSuppressions(account, causes, suppressions, catalogue);
     items.reportUnchecked(runner, sources);
     suppressions.divide(
         runner.findings(SuppressionWithoutReason.class, SuppressionWithoutReason.in(suppressions)));

@@ -12,10 +12,12 @@ public record EvidentFacts(
     List<SwitchedOffCall> switchedOff,
     List<SenderEffect> senderEffects,
     List<SenderCall> senderCalls,
-    List<EntityChange> entityChanges) {
+    List<EntityChange> entityChanges,
+    List<UnreadInput> unreadInputs) {
   static final EvidentFacts NONE =
       new EvidentFacts(
-          List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
+          List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(),
+          List.of());
 
   /** Copies the lists. */
   public EvidentFacts {
@@ -27,5 +29,6 @@ public record EvidentFacts(
     senderEffects = List.copyOf(senderEffects);
     senderCalls = List.copyOf(senderCalls);
     entityChanges = List.copyOf(entityChanges);
+    unreadInputs = List.copyOf(unreadInputs);
   }
 }

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.model;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Code in a Kafka transaction that was not followed, and that may have an effect.
@@ -8,14 +9,26 @@ import java.util.List;
  * @param reason a sentence on why it was not followed
  * @param inProcess whether its receiver and its use show it to read, compute or fill memory
  * @param transactions the begins of the transactions around it, as far as they are known
+ * @param libraryClass the class outside the sources that it is made on
  */
 @Internal
 public record UnreadCall(
-    Site site, String reason, String remedy, boolean inProcess, List<Site> transactions) {
+    Site site,
+    String reason,
+    String remedy,
+    boolean inProcess,
+    List<Site> transactions,
+    Optional<String> libraryClass) {
 
   /** Copies the begins. */
   public UnreadCall {
     transactions = List.copyOf(transactions);
+  }
+
+  /** Creates a call that is not made on a library's class. */
+  public UnreadCall(
+      Site site, String reason, String remedy, boolean inProcess, List<Site> transactions) {
+    this(site, reason, remedy, inProcess, transactions, Optional.empty());
   }
 
   /** Creates a call whose transaction is not known. */
@@ -25,6 +38,6 @@ public record UnreadCall(
 
   /** Returns the same call in the transactions that have these begins. */
   public UnreadCall in(List<Site> begins) {
-    return new UnreadCall(site, reason, remedy, inProcess, begins);
+    return new UnreadCall(site, reason, remedy, inProcess, begins, libraryClass);
   }
 }

@@ -10,31 +10,52 @@ import java.util.Optional;
 public final class SettingsEntry {
   private SettingsEntry() {}
 
+  /** Returns the sentence that introduces {@link #snippetOf}. */
+  public static String stepFor(Effect effect) {
+    if (methodOf(effect).isEmpty()) {
+      return "If a repeat is safe, give the call a method of its own, and declare that in .eoslint.yml.";
+    }
+    return effect.kind() == EffectKind.HTTP || effect.kind() == EffectKind.REMOTE_CALL
+        ? "If a repeat is safe, declare that in .eoslint.yml, or name the request's idempotency key there with 'keys: [NAME]'."
+        : "If a repeat is safe, declare that in .eoslint.yml.";
+  }
+
+  /** Returns the entry that declares an effect safe to repeat. */
+  public static Remedy.Snippet snippetOf(Effect effect) {
+    return entry(
+        effect, "repeats", methodOf(effect).map(SettingsEntry::lastName).orElse("<method>"));
+  }
+
+  /** Returns the entry that declares a header of a request to be its idempotency key. */
+  public static Remedy.Snippet keySnippetOf(Effect effect) {
+    return entry(effect, "keys", "<header>");
+  }
+
   /**
-   * Returns a sentence with the entry for the narrowest method. Declaring a general client, a
+   * Returns the narrowest method to declare, as {@code Type.method}. Declaring a general client, a
    * repository's {@code save} or a shared adapter would hide all its other calls too.
    */
-  public static String of(Effect effect) {
-    Optional<String> own =
-        effect
-            .declarableType()
-            .filter(
-                any ->
-                    effect.repetition() == Effect.Repetition.UNDECIDED || effect.kind().isRequest())
-            .map(type -> entry(type, lastName(effect.call()), effect));
-    return own.or(
+  public static Optional<String> methodOf(Effect effect) {
+    return effect
+        .declarableType()
+        .filter(
+            any -> effect.repetition() == Effect.Repetition.UNDECIDED || effect.kind().isRequest())
+        .map(type -> type + "." + lastName(effect.call()))
+        .or(
             () ->
                 BusinessCalls.of(effect)
-                    .map(
-                        call ->
-                            entry(
-                                lastName(call.substring(0, call.lastIndexOf('.'))),
-                                lastName(call),
-                                effect)))
-        .orElseGet(
-            () ->
-                "If a repeat is safe, give the call a method of its own, and declare that in .eoslint.yml: effects: [{type: CLASS, kind: %s, repeats: [METHOD]}]"
-                    .formatted(kindOf(effect)));
+                    .map(call -> lastName(typeOf(call)) + "." + lastName(call)));
+  }
+
+  private static Remedy.Snippet entry(Effect effect, String list, String element) {
+    return new Remedy.Snippet(
+        "yaml",
+        "effects: [{type: %s, kind: %s, %s: [%s]}]"
+            .formatted(
+                methodOf(effect).map(SettingsEntry::typeOf).orElse("<class>"),
+                kindOf(effect),
+                list,
+                element));
   }
 
   private static String kindOf(Effect effect) {
@@ -51,22 +72,11 @@ public final class SettingsEntry {
     };
   }
 
-  private static String entry(String type, String method, Effect effect) {
-    String keys =
-        effect.kind() == EffectKind.HTTP || effect.kind() == EffectKind.REMOTE_CALL
-            ? " (for a header or field of another name, use 'keys: [NAME]' in place of 'repeats')"
-            : "";
-    return "If a repeat is safe, declare that in .eoslint.yml%s: effects: [{type: %s, kind: %s, repeats: [%s]}]"
-        .formatted(keys, type, kindOf(effect), method);
+  private static String typeOf(String method) {
+    return method.substring(0, method.lastIndexOf('.'));
   }
 
   private static String lastName(String dotted) {
     return dotted.substring(dotted.lastIndexOf('.') + 1);
-  }
-
-  /** Returns that entry as code. */
-  public static Remedy.Snippet snippetOf(Effect effect) {
-    String all = of(effect);
-    return new Remedy.Snippet("yaml", all.substring(all.indexOf("effects: [")));
   }
 }

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The comment that a finding prints accepts its item, in each kind of file. */
 final class NotCheckedTest {
   private static final Pattern ADVICE =
-      Pattern.compile("add '(.*)' above (?:this line|line (\\d+))");
+      Pattern.compile("this comment above (?:this line|line (\\d+))");
 
   @TempDir private Path root;
 
@@ -52,16 +53,19 @@ final class NotCheckedTest {
   })
   void printedCommentAcceptsTheItem(String file, String text, int line) throws IOException {
     List<String> lines = new ArrayList<>(List.of(text.split("\\|")));
-    Matcher advice =
-        ADVICE.matcher(NotChecked.in(List.of(item(file, line)), write(file, lines)).get(0).fix());
+    Problem problem =
+        NotChecked.in(List.of(item(file, line)), List.of(), write(file, lines)).get(0);
+    Matcher advice = ADVICE.matcher(problem.fix());
     assertThat(advice.find()).isTrue();
-    int above = advice.group(2) == null ? Math.max(line, 1) : Integer.parseInt(advice.group(2));
-    lines.add(above - 1, advice.group(1).replace("<reason>", "reviewed"));
+    int above = advice.group(1) == null ? Math.max(line, 1) : Integer.parseInt(advice.group(1));
+    lines.add(
+        above - 1, problem.remedy().snippet().orElseThrow().text().replace("<reason>", "reviewed"));
 
     RuleCatalogue catalogue = new RuleCatalogue(List.of(), Set.of());
     ItemSuppressions items =
         new ItemSuppressions(
             new MainCheckAccount(true, List.of(item(file, line == 0 ? 0 : line + 1))),
+            List.of(),
             new Suppressions(
                 new SuppressionReader(write(file, lines)).read(List.of(file)), catalogue),
             catalogue);
@@ -74,9 +78,33 @@ final class NotCheckedTest {
   @ParameterizedTest
   @ValueSource(strings = {"connector.json", "A.scala"})
   void fileWithoutSuppressionsIsSentToTheBaseline(String file) throws IOException {
-    assertThat(NotChecked.in(List.of(item(file, 0), item(file, 0)), write(file, List.of("{}"))))
+    assertThat(
+            NotChecked.in(
+                List.of(item(file, 0), item(file, 0)), List.of(), write(file, List.of("{}"))))
         .extracting(Problem::fix)
-        .containsExactly("Name it. Or review it, and add it to the baseline.");
+        .containsExactly("Name it. After a review, you can add it to the baseline.");
+  }
+
+  @Test
+  void adviceBeyondTwoSentencesEndsTheWhy() throws IOException {
+    CheckedItem item =
+        new CheckedItem(
+            MainCheck.AUTO_COMMIT,
+            Site.startOf(".env"),
+            Outcome.NOT_CHECKED,
+            "Unknown.",
+            "Name it. Or set it. It may be in a jar.",
+            false,
+            List.of());
+
+    Problem problem =
+        NotChecked.in(List.of(item), List.of(), write(".env", List.of("A=send"))).get(0);
+
+    assertThat(problem.message()).isEqualTo("It is unknown whether auto-commit is off.");
+    assertThat(problem.fix()).isEqualTo("Name it. Or set it.");
+    assertThat(problem.why())
+        .startsWith("Unknown. It may be in a jar.")
+        .contains("'# eoslint:ignore[not-checked] <reason>'");
   }
 
   private static CheckedItem item(String file, int line) {

@@ -27,6 +27,7 @@ import dev.eoslint.analyzer.facts.Transactions;
 import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.Copies;
 import dev.eoslint.analyzer.model.TransactionScope;
+import dev.eoslint.analyzer.model.UnreadInput;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.source.Deferred;
 import java.util.LinkedHashMap;
@@ -152,6 +153,7 @@ final class TemplateSemantics implements LibrarySemantics {
   private AbstractValue send(Invocation invocation) {
     Action.Send send =
         new Action.Send(invocation.site(), topic(invocation), false, invocation.frame().path());
+    noteUnreadSetup(invocation);
     // The unseen code that has made a template may also let it send outside a transaction.
     Optional<ClientFact> factory =
         invocation
@@ -188,6 +190,19 @@ final class TemplateSemantics implements LibrarySemantics {
             .trace()
             .add(new Operation.Send(send.topic(), factory, Optional.of(rules.get())), invocation);
     return invocation.derivedResult().withSources(Set.of(step.id()));
+  }
+
+  /** Records that a send depends on the unread class that has created its template, if one has. */
+  private void noteUnreadSetup(Invocation send) {
+    send.receiver()
+        .flatMap(template -> factoryOf(template, send))
+        .filter(ClientFact::isIdentityAssumed)
+        .flatMap(
+            factory ->
+                facts.seen(UnreadInput.class).stream()
+                    .filter(input -> input.place().equals(factory.creation()))
+                    .findFirst())
+        .ifPresent(input -> facts.see(input.at(send.site())));
   }
 
   /** Only what is sent for certain in a transaction makes it one that processes records. */

@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.model.PassGrounds;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.UnconfirmedKey;
 import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.rule.Remedy;
 import dev.eoslint.analyzer.rule.SettingsEntry;
 import java.util.Comparator;
 import java.util.List;
@@ -81,7 +82,8 @@ record CallItems(MainFindings findings, Objections objections) {
         ? Items.EFFECTS.notChecked(
             site,
             "Only its path suggests that the POST of '%s' is a query.".formatted(effect.call()),
-            SettingsEntry.of(effect))
+            SettingsEntry.stepFor(effect),
+            showing(SettingsEntry.snippetOf(effect)))
         : Items.EFFECTS.notApplicable(
             site, "By its name and its use, '%s' is a query.".formatted(effect.call()));
   }
@@ -109,7 +111,7 @@ record CallItems(MainFindings findings, Objections objections) {
         : Items.EFFECTS.notChecked(
             change.site(),
             "A retry may give '%s' another value, or change another row.".formatted(change.field()),
-            Items.SUPPRESS);
+            Items.review("a retry stores the same value in the same row"));
   }
 
   private Optional<CheckedItem> passed(Effect effect, Site site) {
@@ -166,7 +168,8 @@ record CallItems(MainFindings findings, Objections objections) {
     return Items.EFFECTS.notChecked(
         site,
         objection.reason(),
-        objection.remedy().map(remedy -> remedy + " ").orElse("") + SettingsEntry.of(effect));
+        objection.remedy().map(remedy -> remedy + " ").orElse("") + SettingsEntry.stepFor(effect),
+        showing(SettingsEntry.snippetOf(effect)));
   }
 
   private static CheckedItem withoutGrounds(Effect effect, Site site) {
@@ -174,7 +177,8 @@ record CallItems(MainFindings findings, Objections objections) {
       return Items.EFFECTS.notChecked(
           site,
           UnconfirmedKey.reason(effect),
-          UnconfirmedKey.STEP + " " + SettingsEntry.of(effect));
+          UnconfirmedKey.STEP,
+          showing(SettingsEntry.keySnippetOf(effect)));
     }
     String reason =
         effect.evidence().stream()
@@ -192,7 +196,12 @@ record CallItems(MainFindings findings, Objections objections) {
                       case ADDS_OR_FAILS, UNDECIDED, READS_ONLY ->
                           "It is not known what a repeat of '%s' does.".formatted(effect.call());
                     });
-    return Items.EFFECTS.notChecked(site, reason, SettingsEntry.of(effect));
+    return Items.EFFECTS.notChecked(
+        site, reason, SettingsEntry.stepFor(effect), showing(SettingsEntry.snippetOf(effect)));
+  }
+
+  private static Remedy showing(Remedy.Snippet entry) {
+    return new Remedy(Optional.of(entry), Optional.empty());
   }
 
   /** Returns a sentence on a guard that is seen but not proven, with the place of that guard. */

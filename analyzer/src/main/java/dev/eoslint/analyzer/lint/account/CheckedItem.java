@@ -95,6 +95,11 @@ public record CheckedItem(
         check, site, Outcome.ACCEPTED, reason + " " + why, "", setAside, findings);
   }
 
+  CheckedItem reworded(String otherReason, String otherStep, Remedy other) {
+    return new CheckedItem(
+        check, site, outcome, otherReason, otherStep, setAside, findings, grounds, other);
+  }
+
   CheckedItem withFindings(List<Finding> others) {
     return new CheckedItem(check, site, outcome, reason, step, setAside, others, grounds, remedy);
   }

@@ -69,7 +69,7 @@ record ConsumerItems(KafkaApplication application, ReadApplication read, MainFin
                                     offsets.site(),
                                     "The consumer of these offsets was not found, so its %s is not known."
                                         .formatted(setting.key()),
-                                    Items.SUPPRESS)));
+                                    SafeSetting.REVIEW)));
   }
 
   private Stream<CheckedItem> of(Consumer consumer, Part part, MainSetting setting) {

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.PassGrounds;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.rule.Remedy;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,8 +14,11 @@ record Items(MainCheck check) {
   static final Items EFFECTS = new Items(MainCheck.EFFECTS);
   static final String NAME_FILE =
       "Name the file with production's settings under 'configuration' in .eoslint.yml.";
-  static final String SUPPRESS =
-      "Check it yourself, and suppress 'not-checked' there with a reason.";
+
+  /** Returns the step for a place that only the user can settle, by checking {@code claim}. */
+  static String review(String claim) {
+    return "Check that %s, and suppress 'not-checked' there.".formatted(claim);
+  }
 
   CheckedItem passed(Site site, PassGrounds grounds, String reason) {
     return new CheckedItem(
@@ -42,8 +46,20 @@ record Items(MainCheck check) {
   }
 
   CheckedItem notChecked(Site site, String reason, String step) {
+    return notChecked(site, reason, step, Remedy.NONE);
+  }
+
+  CheckedItem notChecked(Site site, String reason, String step, Remedy remedy) {
     return new CheckedItem(
-        check, site, CheckedItem.Outcome.NOT_CHECKED, reason, step, false, List.of());
+        check,
+        site,
+        CheckedItem.Outcome.NOT_CHECKED,
+        reason,
+        step,
+        false,
+        List.of(),
+        Optional.empty(),
+        remedy);
   }
 
   CheckedItem notChecked(CoverageGap gap) {

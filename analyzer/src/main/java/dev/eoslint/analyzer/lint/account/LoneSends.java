@@ -105,6 +105,6 @@ record LoneSends(KafkaApplication application, MainFindings findings) {
             + (besideCalls.size() == 1
                 ? ""
                 : " The same holds for %d more in this file.".formatted(besideCalls.size() - 1)),
-        "If no caller begins one, the send fails: wrap it in a Kafka transaction. Otherwise check those calls, and suppress 'not-checked' here.");
+        "If no caller begins one, wrap it in a Kafka transaction; otherwise check that those calls are safe to repeat, and suppress 'not-checked' here.");
   }
 }

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.model.Candidate.Doubt;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.SettingResolver;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.TransactionalIdentity;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.source.SourceTree;
 import java.util.List;
@@ -64,8 +65,13 @@ record LostSetting(Cause cause, Site site, List<String> variables) {
             () -> new LostSetting(Cause.UNSEEN_ORIGIN, config.siteOfMissing(creation), List.of()));
   }
 
+  /** Returns why the value of an id is unknown. */
+  static LostSetting ofId(TransactionalIdentity id) {
+    return ofValue(id.value(), id.site().isInCode() ? id.assignment() : id.site());
+  }
+
   /** Returns why {@code value}, which is set at {@code site}, is unknown. */
-  static LostSetting ofValue(Value value, Site site) {
+  private static LostSetting ofValue(Value value, Site site) {
     Stream<Value> parts =
         value instanceof Value.Composite composite ? composite.parts().stream() : Stream.of(value);
     return new LostSetting(

@@ -31,6 +31,7 @@ public final class MainCheckSurvey {
       List<CoverageGap> gaps,
       List<Finding> findings,
       BiPredicate<String, String> runs) {
+    List<SharedCause> causes = SharedCause.allIn(read);
     MainFindings main = new MainFindings(findings);
     List<CheckedItem> followed =
         Stream.concat(
@@ -38,7 +39,7 @@ public final class MainCheckSurvey {
                 deployed.stream().flatMap(model -> in(model.application(), main, read)))
             .toList();
     Map<MainFindings.Place, CheckedItem> worst = new LinkedHashMap<>();
-    UnfollowedItems unfollowed = new UnfollowedItems(read, followed);
+    UnfollowedItems unfollowed = new UnfollowedItems(read, followed, causes);
     Stream.of(
             followed.stream()
                 .map(unfollowed.disputes(gaps)::unlessDisputed)
@@ -53,7 +54,21 @@ public final class MainCheckSurvey {
                 .thenComparing(CheckedItem::reason))
         .forEach(
             item -> worst.putIfAbsent(new MainFindings.Place(item.check(), item.site()), item));
-    return worst.values().stream().map(item -> unlessOff(item, runs)).toList();
+    return worst.values().stream()
+        .map(item -> withCause(unlessOff(item, runs), causes, read))
+        .toList();
+  }
+
+  private static CheckedItem withCause(
+      CheckedItem item, List<SharedCause> causes, ReadApplication read) {
+    if (item.outcome() != CheckedItem.Outcome.NOT_CHECKED) {
+      return item;
+    }
+    return causes.stream()
+        .filter(cause -> cause.affects(item.site()))
+        .findFirst()
+        .map(cause -> cause.explain(item, read))
+        .orElse(item);
   }
 
   private static Stream<CheckedItem> in(

@@ -152,7 +152,7 @@ final class MainFindings {
   }
 
   static CheckedItem undecided(Finding info, Items items) {
-    return items.notChecked(info.site(), info.message(), info.fix());
+    return items.notChecked(info.site(), info.message(), info.fix(), info.remedy());
   }
 
   static String explanationOf(Finding info) {

@@ -58,6 +58,6 @@ record PartialTransactions(KafkaApplication application, MainFindings findings) 
                     : Items.EFFECTS.notChecked(
                         each.site(),
                         "This method leaves its transaction open, and it is not known what runs until the commit.",
-                        Items.SUPPRESS));
+                        Items.review("all work up to the commit is safe to repeat")));
   }
 }

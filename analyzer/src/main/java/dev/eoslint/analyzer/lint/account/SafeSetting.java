@@ -8,15 +8,19 @@ import dev.eoslint.analyzer.model.MainSetting;
  * The value that a main setting of a consumer must have, and how to make it certain.
  *
  * @param subject the setting at the start of a sentence
- * @param caution what can go wrong with that value, after a space; else empty
+ * @param caution when that value does harm, as the end of a sentence; else empty
  */
 record SafeSetting(MainSetting setting, String value, String subject, String caution) {
+  /** The step for both settings of a consumer whose creation was not found. */
+  static final String REVIEW =
+      "Include the code that creates the consumer, or check its settings there and suppress 'not-checked' here.";
+
   private static final SafeSetting AUTO_COMMIT =
       new SafeSetting(
           MainSetting.AUTO_COMMIT,
           "false",
           "Auto-commit",
-          " If another mode or loop has no commit but auto-commit, first give it a consumer with settings of its own.");
+          ", unless another mode or loop relies on auto-commit");
   private static final SafeSetting ISOLATION_LEVEL =
       new SafeSetting(MainSetting.ISOLATION_LEVEL, "read_committed", "The isolation level", "");
 
@@ -31,9 +35,8 @@ record SafeSetting(MainSetting setting, String value, String subject, String cau
   String stepFor(Consumer consumer, KafkaApplication application) {
     return application.consumers().stream()
             .anyMatch(each -> each.creation().equals(consumer.creation()))
-        ? "Set %s to the constant %s, after all other settings of the consumer.%s"
+        ? "Set %s to the constant %s, after all other settings of the consumer%s."
             .formatted(setting.key(), value, caution)
-        : "Include the code that creates the consumer, or check there that %s is %s and suppress 'not-checked' here."
-            .formatted(setting.key(), value);
+        : REVIEW;
   }
 }

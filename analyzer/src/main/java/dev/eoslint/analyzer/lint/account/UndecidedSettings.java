@@ -126,9 +126,7 @@ public record UndecidedSettings(
               CoverageGap plain = UnknownIds.gap(identity);
               return gap(
                   identity.prefix() ? "The transaction id prefix" : "The " + ID,
-                  LostSetting.ofValue(
-                      identity.value(),
-                      identity.site().isInCode() ? identity.assignment() : identity.site()),
+                  LostSetting.ofId(identity),
                   identity.site(),
                   plain.remedy())
                   .map(

@@ -27,7 +27,8 @@ import java.util.stream.Stream;
  *
  * @param withId the modules that have an id with an outcome
  */
-record UnfollowedIds(ReadApplication read, Set<ApplicationModule> withId) {
+record UnfollowedIds(
+    ReadApplication read, Set<ApplicationModule> withId, List<SharedCause> causes) {
   /**
    * A mere {@code transactionId} is most often that of a payment. A blank id and the declaration of
    * a method ask for nothing.
@@ -44,6 +45,8 @@ record UnfollowedIds(ReadApplication read, Set<ApplicationModule> withId) {
       List.of("ransaction", "TRANSACTION", "exactly_once", "EXACTLY_ONCE");
 
   private static final Set<FileKind> CODE = Set.of(FileKind.JAVA, FileKind.OTHER_JVM_SOURCE);
+
+  private static final String REVIEW = Items.review("each instance has its own transactional id");
 
   /** Takes the sends that are in no pipeline. */
   Stream<CheckedItem> all(List<Site> unreachedSends) {
@@ -84,7 +87,7 @@ record UnfollowedIds(ReadApplication read, Set<ApplicationModule> withId) {
                 Items.IDS.notChecked(
                     id.site(),
                     "This prefix is unique only within listeners, and a send that may be outside them was not followed.",
-                    Items.SUPPRESS));
+                    REVIEW));
   }
 
   /** One item stands for a module, as its files usually speak of the same producer. */
@@ -106,7 +109,7 @@ record UnfollowedIds(ReadApplication read, Set<ApplicationModule> withId) {
                     Items.IDS.notChecked(
                         site,
                         "This asks for Kafka transactions, but no producer is seen to get a transactional id.",
-                        Items.SUPPRESS)));
+                        REVIEW)));
     Stream.concat(
             read.application().transactions().stream()
                 .filter(
@@ -129,8 +132,20 @@ record UnfollowedIds(ReadApplication read, Set<ApplicationModule> withId) {
                     Items.IDS.notChecked(
                         begin,
                         "The transactional id of this transaction's producer was not found.",
-                        Items.SUPPRESS)));
-    return first.values().stream();
+                        REVIEW)));
+    return first.values().stream().map(this::withCause);
+  }
+
+  /**
+   * Blames a missing id on the unread class that creates its module's producers, if only one does.
+   */
+  private CheckedItem withCause(CheckedItem item) {
+    List<SharedCause> creators =
+        causes.stream()
+            .filter(SharedCause::createsProducers)
+            .filter(cause -> moduleOf(cause.heading().site()).equals(moduleOf(item.site())))
+            .toList();
+    return creators.size() == 1 ? creators.get(0).explain(item, read) : item;
   }
 
   /**

@@ -20,11 +20,13 @@ final class UnfollowedItems {
   private final Modules modules;
   private final OutsideItems outside;
   private final List<CheckedItem> followed;
+  private final List<SharedCause> causes;
   private final Set<ApplicationModule> transactional = new HashSet<>();
   private final Set<ApplicationModule> withId = new HashSet<>();
 
   /** Takes the items of the model. */
-  UnfollowedItems(ReadApplication read, List<CheckedItem> followed) {
+  UnfollowedItems(ReadApplication read, List<CheckedItem> followed, List<SharedCause> causes) {
+    this.causes = causes;
     this.read = read;
     this.followed = followed;
     this.modules = read.units().modules();
@@ -74,7 +76,7 @@ final class UnfollowedItems {
     List<CheckedItem> items =
         Stream.of(
                 outside.all(),
-                new UnfollowedIds(read, withId).all(sends),
+                new UnfollowedIds(read, withId, causes).all(sends),
                 ofTransactional.stream().flatMap(gap -> of(gap, unread)),
                 open.stream().filter(gap -> mayHideReader(gap, unread)).map(this::ofReader))
             .flatMap(Function.identity())

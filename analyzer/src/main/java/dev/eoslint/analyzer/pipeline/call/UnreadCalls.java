@@ -157,7 +157,12 @@ public final class UnreadCalls {
                             what.isFunction() ? "This function" : "'" + what.call() + "'",
                             what.obstacle().predicate()),
                     what.obstacle().remedy(),
-                    what.risk() != Event.Risk.HOLDS_CLIENT && staysInProcess(call)));
+                    what.risk() != Event.Risk.HOLDS_CLIENT && staysInProcess(call),
+                    List.of(),
+                    call.type()
+                        .filter(type -> type.symbol().isEmpty() && !type.isVariable())
+                        .map(JavaType::name)
+                        .filter(name -> !name.startsWith("java."))));
   }
 
   /**

@@ -35,7 +35,7 @@ public record AttachedWork(FlowCode code, FactCollector facts) {
           new UnreadCall(
               placeOf(attached, reason),
               reason,
-              "Check that it is safe to repeat, and suppress 'not-checked' there with a reason.",
+              "Check that it is safe to repeat, and suppress 'not-checked' there.",
               /* inProcess= */ false,
               begins));
     }

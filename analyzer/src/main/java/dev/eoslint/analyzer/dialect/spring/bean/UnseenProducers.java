@@ -11,6 +11,7 @@ import dev.eoslint.analyzer.kafka.ClientRole;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Framework;
+import dev.eoslint.analyzer.model.UnreadInput;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +38,9 @@ record UnseenProducers(FactCollector facts) {
     List<ClientConfig> unknown = List.of(ClientConfig.unknown(ClientRole.PRODUCER));
     ClientFact producer = new ClientFact(bean.site(), Framework.SPRING_KAFKA, unknown);
     producer.assumeIdentity();
+    new UnreadSetup(bean.method().owner().project())
+        .of(held, UnreadInput.Kind.PRODUCER_SETUP, bean.site())
+        .ifPresent(facts::see);
     var factory = at.state().reference(SpringTypes.provided(FACTORY, Map.of()));
     facts.attach(factory.id(), producer);
     if (!held.equals(made)) {

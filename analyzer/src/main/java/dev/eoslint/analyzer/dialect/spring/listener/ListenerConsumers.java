@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.dialect.spi.ClassPathHint;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotation;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
+import dev.eoslint.analyzer.dialect.spring.bean.UnreadSetup;
 import dev.eoslint.analyzer.dialect.spring.boot.BootSettings;
 import dev.eoslint.analyzer.dialect.spring.factory.AutoConfiguration;
 import dev.eoslint.analyzer.dialect.spring.factory.Overrides;
@@ -22,6 +23,8 @@ import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.model.IgnoredSetting;
 import dev.eoslint.analyzer.model.Setting;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.UnreadInput;
 import dev.eoslint.analyzer.model.Value;
 import java.io.IOException;
 import java.io.StringReader;
@@ -63,6 +66,7 @@ final class ListenerConsumers {
             .flatMap(facts::client);
     if (factory.isEmpty()) {
       facts.addGap(unresolved(listener, container, at));
+      unreadInput(listener, container, at).ifPresent(facts::see);
     }
     List<IgnoredSetting> ignored = new ArrayList<>(lostProperties(container, at));
     ignored.addAll(container.bypassed());
@@ -149,6 +153,21 @@ final class ListenerConsumers {
         "Include the module that defines the %s, or review its settings manually."
             .formatted(missing),
         hint.forSetup(listener.method().owner().qualifiedName()));
+  }
+
+  /** Returns the class that hides the settings of a listener, or else its container factory. */
+  private static Optional<UnreadInput> unreadInput(
+      Listener listener, ListenerContainers.Container container, Execution at) {
+    Site place = listener.annotation().site();
+    AbstractValue unknown =
+        at.attribute(container.factory(), ContainerSemantics.CONSUMERS).orElse(container.factory());
+    return new UnreadSetup(listener.method().owner().project())
+        .of(unknown, UnreadInput.Kind.CONSUMER_SETUP, place)
+        .or(
+            () ->
+                container
+                    .factoryName()
+                    .map(name -> new UnreadInput(place, UnreadInput.Kind.CONTAINER_FACTORY, name)));
   }
 
   private List<ClientConfig> ownProfiles(List<ClientConfig> configs, Listener listener) {

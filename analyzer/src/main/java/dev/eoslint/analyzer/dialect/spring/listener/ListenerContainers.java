@@ -47,6 +47,7 @@ record ListenerContainers(
    *
    * @param factory its factory, with the attributes of {@link ContainerSemantics}; opaque if
    *     unresolved
+   * @param factoryName the name of that bean, if it is known
    * @param manager its Kafka transaction manager
    * @param batches whether it is known to pass on all records of a poll at once
    * @param unmanaged how it is made, when it certainly has no transaction manager
@@ -55,6 +56,7 @@ record ListenerContainers(
    */
   record Container(
       AbstractValue factory,
+      Optional<String> factoryName,
       Optional<AbstractValue> manager,
       boolean batches,
       Optional<ContainerFact> unmanaged,
@@ -105,6 +107,7 @@ record ListenerContainers(
         plainInSources && (!configured || configurations.springEnvironment().complete());
     return new Container(
         factory,
+        name,
         manager,
         listener
             .takesBatches(at.state(), at.frame(), at.engine())

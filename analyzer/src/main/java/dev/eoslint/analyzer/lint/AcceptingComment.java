@@ -1,0 +1,75 @@
+package dev.eoslint.analyzer.lint;
+
+import dev.eoslint.analyzer.lint.account.MainCheckAccount;
+import dev.eoslint.analyzer.lint.suppression.SuppressionInsertion;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.rule.Remedy;
+import dev.eoslint.analyzer.source.SourceTree;
+import java.util.Optional;
+
+/**
+ * The suppression that accepts what was not checked.
+ *
+ * @param code the comment, with a blank for the reason
+ * @param line names the line that it goes above
+ * @param accepted names what it accepts
+ */
+record AcceptingComment(Remedy.Snippet code, String line, String accepted) {
+
+  /** Begins the reason of a suppression that accepts all places with the same cause. */
+  static final String ALL_USES = "all uses:";
+
+  /** Returns the comment for one place; empty in a file that takes none, such as JSON or Scala. */
+  static Optional<AcceptingComment> ofPlace(Site site, SourceTree sources) {
+    return insertion(site, sources)
+        .map(
+            comment ->
+                new AcceptingComment(
+                    code(comment, "<reason>", site),
+                    comment.line() == site.startLine() ? "this line" : "line " + comment.line(),
+                    "it"));
+  }
+
+  /** Returns the comment for all places that have the cause at {@code site}. */
+  static Optional<AcceptingComment> ofCause(Site site, SourceTree sources) {
+    String file = site.file().substring(site.file().lastIndexOf('/') + 1);
+    return insertion(site, sources)
+        .map(
+            comment ->
+                new AcceptingComment(
+                    code(comment, ALL_USES + " <reason>", site),
+                    file + ":" + comment.line(),
+                    "all places with this cause"));
+  }
+
+  /** Returns the sentence that introduces the code. */
+  String introduction() {
+    return sentence("this comment");
+  }
+
+  /** Returns a sentence that quotes the code. */
+  String quotation() {
+    return sentence("'" + code.text() + "'");
+  }
+
+  private String sentence(String comment) {
+    return "After a review, %s above %s accepts %s.".formatted(comment, line, accepted);
+  }
+
+  private static Optional<SuppressionInsertion> insertion(Site site, SourceTree sources) {
+    return sources
+        .file(site.file())
+        .map(sources::text)
+        .flatMap(
+            text ->
+                site.equals(Site.startOf(site.file()))
+                    ? SuppressionInsertion.atTop(MainCheckAccount.RULE, text)
+                    : SuppressionInsertion.of(MainCheckAccount.RULE, site.startLine(), text));
+  }
+
+  private static Remedy.Snippet code(SuppressionInsertion comment, String reason, Site site) {
+    return new Remedy.Snippet(
+        site.isInCode() ? "java" : "text",
+        (comment.beforeReason() + reason + comment.afterReason()).strip());
+  }
+}
