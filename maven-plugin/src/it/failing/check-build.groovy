@@ -7,7 +7,7 @@ def report = root.resolve('target/eoslint/eoslint.sarif')
 
 // In the form of Maven's own compiler, which editors turn into links.
 assert log =~ /(?m)^\[(WARNING|ERROR)] \Q${relay}\E:\[27,31] hardcoded-transactional-id: .+$/
-assert log =~ /(?m)^\[\w+]   27 \| .+\R\[\w+]   why: /
+assert log =~ /(?m)hardcoded-transactional-id: .+\R\[\w+]   why: /
 assert log =~ /(?m)^\[\w+]   fix: .{1,113}$/
 assert log =~ /(?m)^\[INFO] Analyzed \d+ files \(1 in depth\) in .+ s\. Checked 1 producer.*\.\R\[INFO] 1 (warning|error)\. To learn more: .+$/
 assert log.contains("[INFO] Report: ${report}")

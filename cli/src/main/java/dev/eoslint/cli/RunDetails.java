@@ -26,7 +26,7 @@ record RunDetails(Arguments arguments, Surroundings surroundings) {
           "v",
           "verbose",
           false,
-          "Print the root, the settings file, the baseline, and the versions and libraries in use.");
+          "Print the root, the settings file, the baseline, and the versions and libraries in use. A check also prints each finding in full.");
 
   /** It comes before the settings are read, so that it also explains an error in them. */
   void ofSetup(ProjectFolders folders, Optional<Path> settingsFile) throws IOException {

@@ -78,10 +78,11 @@ public abstract class CheckTask extends EoslintTask {
     override("showInfos", value);
   }
 
-  /** Also prints the root, the settings file and the versions in use. */
+  /** Prints each finding in full, the root, the settings file and the versions in use. */
   @Option(
       option = "verbose",
-      description = "Also prints the root, the settings file and the versions in use.")
+      description =
+          "Prints each finding in full, the root, the settings file and the versions in use.")
   public void useVerbose(boolean value) {
     override("verbose", value);
   }

@@ -67,7 +67,7 @@ final class ProblemLogTest {
 
     assertThat(treeOf(finding)).containsExactly(error(file));
     assertThat(String.join("\n", log.lines()))
-        .contains("see: begins (B.java:1)", "see: sends 'x.java:1' (C.kt:1)");
+        .contains("see: begins (B.java:1); sends 'x.java:1' (C.kt:1)");
   }
 
   @Test

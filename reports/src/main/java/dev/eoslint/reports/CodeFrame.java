@@ -51,11 +51,6 @@ final class CodeFrame {
         + "\n";
   }
 
-  /** Returns the numbered line alone, with a final line feed; nothing when it is blank. */
-  String printLine() {
-    return code().isEmpty() ? "" : margin(number(site.startLine())) + code() + "\n";
-  }
-
   /** Returns the line without its indentation. */
   String code() {
     String line = text.line(site.startLine());

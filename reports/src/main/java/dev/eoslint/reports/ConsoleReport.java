@@ -340,8 +340,8 @@ public final class ConsoleReport implements Report {
               palette,
               commands,
               Integer.MAX_VALUE,
-              frame -> frame.print(palette, severity),
-              (place, names) -> labelled(place));
+              /* quotesSource= */ true,
+              (places, names) -> places.stream().map(this::labelled).toList());
       return "%s: %s [%s]\n%s\n%s\n"
           .formatted(
               palette.strong(position(group.site())),

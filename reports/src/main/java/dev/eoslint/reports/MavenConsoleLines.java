@@ -23,13 +23,22 @@ public final class MavenConsoleLines {
   /** With the level that Maven puts in front, a line then has at most 130 columns. */
   private static final int COLUMNS = 120;
 
-  private static final MessageBody.Layout LAYOUT =
+  /** Like Maven's compiler, a message links to its source and does not quote it. */
+  private static final MessageBody.Layout BRIEF =
       new MessageBody.Layout(
           new Palette(false),
           Commands.MAVEN,
           COLUMNS,
-          CodeFrame::printLine,
-          (place, names) -> "%s (%s)".formatted(place.label(), names.of(place.site())));
+          /* quotesSource= */ false,
+          (places, names) -> List.of(String.join("; ", labeled(places, names))));
+
+  private static final MessageBody.Layout FULL =
+      new MessageBody.Layout(
+          new Palette(false),
+          Commands.MAVEN,
+          COLUMNS,
+          /* quotesSource= */ true,
+          MavenConsoleLines::labeled);
 
   /**
    * What the log says about the findings that one change settles.
@@ -96,7 +105,7 @@ public final class MavenConsoleLines {
             List.of(),
             List.of()),
         group.members(),
-        new MessageBody(group, sources, LAYOUT).paragraphs(Background.brief(group)));
+        new MessageBody(group, sources, BRIEF).paragraphs(Background.brief(group)));
   }
 
   /**
@@ -104,10 +113,16 @@ public final class MavenConsoleLines {
    * it, related places and fix.
    */
   public List<String> details(Finding finding) {
-    return new MessageBody(new FindingGroup(List.of(finding)), sources, LAYOUT)
+    return new MessageBody(new FindingGroup(List.of(finding)), sources, FULL)
         .paragraphs(Background.whole(finding)).stream()
             .flatMap(paragraph -> paragraph.text().lines())
             .toList();
+  }
+
+  private static List<String> labeled(List<RelatedSite> places, ShortPlaces names) {
+    return places.stream()
+        .map(place -> "%s (%s)".formatted(place.label(), names.of(place.site())))
+        .toList();
   }
 
   /** Returns {@code /absolute/path:[line,column] coverage gap (kind): reason and remedy}. */

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import java.util.function.Function;
 
 /** The lines below the heading of a message in a console or build log. They end with the fix. */
 final class MessageBody {
@@ -22,15 +21,15 @@ final class MessageBody {
    * What differs between a console and Maven's log.
    *
    * @param columns where prose breaks
-   * @param frame prints the source of a finding
-   * @param related words a related place
+   * @param quotesSource whether a place comes with its code
+   * @param related words related places, as one text or as one for each
    */
   record Layout(
       Palette palette,
       Commands commands,
       int columns,
-      Function<CodeFrame, String> frame,
-      BiFunction<RelatedSite, ShortPlaces, String> related) {}
+      boolean quotesSource,
+      BiFunction<List<RelatedSite>, ShortPlaces, List<String>> related) {}
 
   private final FindingGroup group;
   private final Sources sources;
@@ -57,7 +56,9 @@ final class MessageBody {
   }
 
   private String frameAndOthers() {
-    return frameOf(group.first()).map(layout.frame()).orElse("")
+    return frameOf(group.first())
+            .map(frame -> frame.print(layout.palette(), group.severity()))
+            .orElse("")
         + labeled("also", inOneLine(group.places()));
   }
 
@@ -87,7 +88,9 @@ final class MessageBody {
   }
 
   private Optional<CodeFrame> frameOf(Finding member) {
-    return sources.excerpt(member).map(text -> new CodeFrame(text, member.site()));
+    return layout.quotesSource()
+        ? sources.excerpt(member).map(text -> new CodeFrame(text, member.site()))
+        : Optional.empty();
   }
 
   private String inOneLine(List<Finding> members) {
@@ -110,12 +113,13 @@ final class MessageBody {
           lines.isEmpty() ? labeled("how", step) : wrapped(" ".repeat("  how: ".length()) + step));
     }
     int number = 1;
-    for (RelatedSite call : background.calls()) {
-      lines.append(labeled("call " + number++, layout.related().apply(call, places)));
+    for (String call : layout.related().apply(background.calls(), places)) {
+      lines.append(labeled("call " + number++, call));
     }
-    for (RelatedSite place : background.related()) {
-      lines.append(labeled("see", layout.related().apply(place, places)));
-    }
+    layout
+        .related()
+        .apply(background.related(), places)
+        .forEach(text -> lines.append(labeled("see", text)));
     return lines.toString();
   }
 

@@ -55,6 +55,7 @@ final class MavenConsoleLinesTest {
     assertThat(details("The offset is committed. ".repeat(5), "Wait for it."))
         .containsExactly(
             "  1 | send(\"*******\");",
+            "    | ^^^^",
             "  why: " + "The offset is committed. ".repeat(4) + "The offset is",
             "       committed.",
             "  fix: Wait for it.");
@@ -83,7 +84,7 @@ final class MavenConsoleLinesTest {
   @Test
   void noBreakTurnsTextIntoACommand() {
     assertThat(details("x".repeat(110) + " ::error::a", "b\n::error::c ##[d] \u001B"))
-        .hasSize(4)
+        .hasSize(5)
         .allSatisfy(
             line ->
                 assertThat(line.strip())
