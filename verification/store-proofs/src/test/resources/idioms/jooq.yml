@@ -95,7 +95,6 @@ idioms:
   pasted-check:
     retry: harmless
     manager: ''
-    beans: ''
     code: |
       dsl.execute("UPDATE wallets SET total = total + ? WHERE id = ?", event.amount(), event.account());
     pasted: FIX

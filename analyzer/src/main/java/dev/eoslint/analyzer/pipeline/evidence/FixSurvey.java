@@ -177,13 +177,14 @@ record FixSurvey(FlowCode code, StoreSetup stores) {
         owner
                 .annotationTypes(entry.declaration().annotations())
                 .anyMatch(name -> name.startsWith("org.springframework.kafka."))
-            && !code.trace().meanings().isLazy(Place.of(access.site(), access.frame()));
+            && !stores.hasDataModule("r2dbc");
     Optional<Variable> field = clientIn(owner);
     TypeSymbol caller = access.frame().type();
     SqlClient injected =
         clientIn(caller)
             .map(each -> kindOf(each, caller))
-            .orElse(stores.hasSpringDataJpa() ? SqlClient.ENTITY_MANAGER : SqlClient.JDBC_TEMPLATE);
+            .orElse(
+                stores.hasDataModule("jpa") ? SqlClient.ENTITY_MANAGER : SqlClient.JDBC_TEMPLATE);
     Optional<Site> opened =
         Transactions.around(access.frame()).database().map(TransactionBoundary::site);
     Optional<String> named =

@@ -41,8 +41,9 @@ public final class StoreSetup implements CallObserver {
     return dialect() == SqlDialect.POSTGRESQL;
   }
 
-  public boolean hasSpringDataJpa() {
-    return dataModules().anyMatch("jpa"::equals);
+  /** Returns whether the build has a module of Spring Data, such as {@code jpa}. */
+  public boolean hasDataModule(String name) {
+    return dataModules().anyMatch(name::equals);
   }
 
   boolean refusesStatementsAfterFailure() {
@@ -90,7 +91,7 @@ public final class StoreSetup implements CallObserver {
 
   /** Returns whether Spring Data REST lets clients create rows. */
   public boolean exportsRepositories() {
-    return dataModules().anyMatch("rest"::equals);
+    return hasDataModule("rest");
   }
 
   /**
