@@ -16,6 +16,7 @@ imports: |
   java.sql.SQLException
   java.sql.SQLIntegrityConstraintViolationException
   javax.sql.DataSource
+  org.springframework.context.annotation.Primary
   org.springframework.jdbc.core.JdbcTemplate
   org.springframework.jdbc.core.simple.JdbcClient
   org.springframework.jdbc.support.JdbcTransactionManager

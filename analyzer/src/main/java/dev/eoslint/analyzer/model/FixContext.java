@@ -43,7 +43,15 @@ public record FixContext(Optional<String> eventId, Optional<Database> database, 
       SqlClient client,
       Optional<String> field,
       boolean inTransaction,
-      Optional<String> manager) {}
+      Optional<Manager> manager) {}
+
+  /**
+   * The transaction manager of a database.
+   *
+   * @param exists whether the project or Spring Boot declares it. Boot's own for plain JDBC gives
+   *     way to Kafka's
+   */
+  public record Manager(String bean, boolean exists) {}
 
   /**
    * An effect, on one way to it.

@@ -13,6 +13,7 @@ import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
+import dev.eoslint.analyzer.rule.Remedy;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
@@ -143,8 +144,8 @@ public final class DuplicateCheckSkipsSend implements Rule {
             "The record is marked as processed before Kafka commits. After an abort, the retry"
                 + " skips the send and the output is lost.")
         .withFix(
-            "Apply the duplicate check only to the writes outside Kafka, and send on every delivery: if (isNew) {"
-                + " save(...); } send(...);")
+            "Skip only the writes for a known record, and send on every delivery. If the send reports an outcome, send the stored one.")
+        .withSnippet(Remedy.Snippet.java("if (<the record is new>) { <writes> }\n<send>"))
         .withRelated(transaction.begin(), transaction.kind().phrase());
   }
 

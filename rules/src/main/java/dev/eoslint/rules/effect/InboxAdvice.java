@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.model.FixContext.SqlClient;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.Suspect;
 import dev.eoslint.analyzer.rule.Remedy.Snippet;
 import java.util.Optional;
 import java.util.Set;
@@ -34,7 +35,10 @@ record InboxAdvice(EventKey key, KafkaApplication application) {
     return Advice.of(
             "%s store the outcome under the event id together with the writes. For a known id, skip them and send the stored outcome again."
                 .formatted(transaction()))
-        .showing(code().flatMap(code -> code.keepingOutcome(key.inEntry())));
+        .showing(
+            code()
+                .flatMap(code -> code.keepingOutcome(key.inEntry()))
+                .map(this::withoutExceptions));
   }
 
   /** Returns the advice for a call that no receiver deduplicates, such as a mail. */
@@ -92,7 +96,7 @@ record InboxAdvice(EventKey key, KafkaApplication application) {
                                   .map(
                                       manager ->
                                           "Make %s @Transactional(\"%s\"),"
-                                              .formatted(method, manager)));
+                                              .formatted(method, manager.bean())));
             })
         .orElse("In one transaction of the database,");
   }
@@ -117,6 +121,24 @@ record InboxAdvice(EventKey key, KafkaApplication application) {
     return others.isEmpty()
         ? code
         : new Snippet(code.language(), code.text() + "\n/* Do the same in " + others + " */");
+  }
+
+  /**
+   * Adds a caveat if the listener catches exceptions, since Spring cannot commit an outcome after
+   * one.
+   */
+  private Snippet withoutExceptions(Snippet code) {
+    boolean catches =
+        key.flow().stream()
+            .anyMatch(
+                flow ->
+                    flow.review().suspects().stream()
+                        .anyMatch(each -> each.form() == Suspect.Form.CATCH_BLOCK));
+    return catches
+        ? Snippet.java(
+            code.text()
+                + " // return a refusal: an exception from a @Transactional method rolls all back")
+        : code;
   }
 
   private static Stream<Site> unguardedWritesOf(Flow flow) {

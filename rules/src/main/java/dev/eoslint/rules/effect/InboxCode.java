@@ -37,16 +37,17 @@ record InboxCode(FixContext.Database database) {
     }
     return Snippet.java(
         needs(TABLE)
+            + needsManager()
             + claim
                 .map(
                     sql ->
                         """
-        String mark = "%s";
+        String id = %s;
         if (%s > 0) {
           <%s>
         }
         """
-                            .formatted(sql, update("mark", key), writes))
+                            .formatted(key, update(quoted(sql), "id"), writes))
                 .orElseGet(
                     () ->
                         unlessKnown(key, update(quoted(INSERT), "id") + ";", "<" + writes + ">")));
@@ -73,6 +74,7 @@ record InboxCode(FixContext.Database database) {
                 Snippet.java(
                     needs(
                             "CREATE TABLE outcomes (id VARCHAR(255) PRIMARY KEY, outcome VARCHAR(255))")
+                        + needsManager()
                         + """
         String id = %s;
         List<?> known = %s;
@@ -109,6 +111,17 @@ record InboxCode(FixContext.Database database) {
         + (database.field().isPresent() ? "" : "@Autowired " + declaration() + "; ")
         + table
         + "\n";
+  }
+
+  private String needsManager() {
+    return database
+        .manager()
+        .filter(manager -> !manager.exists() && !database.inTransaction())
+        .map(
+            manager ->
+                "// Needs: @Bean @Primary JdbcTransactionManager %s(DataSource db) { return new JdbcTransactionManager(db); }\n"
+                    .formatted(manager.bean()))
+        .orElse("");
   }
 
   private String declaration() {

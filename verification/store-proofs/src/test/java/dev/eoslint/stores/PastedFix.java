@@ -21,7 +21,8 @@ import java.util.regex.Pattern;
 final class PastedFix {
   private static final Linter LINTER = new Linter(BuiltInRules.ruleSet());
   private static final Pattern NEEDS =
-      Pattern.compile("// Needs: (?:@Autowired (\\w+) (\\w+); )?(CREATE .*)\\n");
+      Pattern.compile(
+          "// Needs: (?:@Autowired (\\w+) (\\w+); )?(CREATE .*)\\n(?:// Needs: (@Bean .*)\\n)?");
   private static final Pattern MANAGER = Pattern.compile("@Transactional\\(\"(\\w+)\"\\)");
 
   private PastedFix() {}
@@ -49,6 +50,9 @@ final class PastedFix {
       Map<String, String> fields = parts.table("fields");
       if (needs.group(1) != null) {
         fields.put(needs.group(2), needs.group(1));
+      }
+      if (needs.group(4) != null) {
+        changes.put("beans", needs.group(4));
       }
       changes.put("fields", fields);
       changes.put(

@@ -21,7 +21,6 @@ import dev.eoslint.analyzer.model.FixContext.SqlClient;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.pipeline.program.Accesses;
 import dev.eoslint.analyzer.pipeline.program.FlowCode;
-import dev.eoslint.analyzer.symbols.ConstantTexts;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.ArrayList;
@@ -187,25 +186,13 @@ record FixSurvey(FlowCode code, StoreSetup stores) {
                 stores.hasDataModule("jpa") ? SqlClient.ENTITY_MANAGER : SqlClient.JDBC_TEMPLATE);
     Optional<Site> opened =
         Transactions.around(access.frame()).database().map(TransactionBoundary::site);
-    Optional<String> named =
-        access.frame().entered().stream()
-            .flatMap(
-                method ->
-                    method
-                        .annotationsWithOwner()
-                        .filter(each -> opened.equals(Optional.of(each.site())))
-                        .flatMap(
-                            each ->
-                                Stream.of("value", "transactionManager")
-                                    .flatMap(member -> each.member(member).stream()))
-                        .flatMap(name -> ConstantTexts.of(name, method.owner()).stream()))
-            .findFirst();
+
     return new FixContext.Database(
         stores.dialect(),
         field.map(each -> kindOf(each, owner)).orElse(ofSpring ? injected : SqlClient.OTHER),
         field.map(Variable::name),
         entry.annotationsWithOwner().anyMatch(each -> opened.equals(Optional.of(each.site()))),
-        Optional.of(named.orElse("transactionManager")).filter(any -> ofSpring));
+        ofSpring ? Optional.of(stores.transactionManager()) : Optional.empty());
   }
 
   private static Optional<Variable> clientIn(TypeSymbol type) {

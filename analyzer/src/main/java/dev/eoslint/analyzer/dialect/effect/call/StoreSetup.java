@@ -1,13 +1,18 @@
 package dev.eoslint.analyzer.dialect.effect.call;
 
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
+import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.spi.CallObserver;
 import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
+import dev.eoslint.analyzer.model.FixContext;
 import dev.eoslint.analyzer.model.FixContext.SqlDialect;
 import dev.eoslint.analyzer.source.Deferred;
 import dev.eoslint.analyzer.source.FileKind;
+import dev.eoslint.analyzer.symbols.ConstantTexts;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +29,8 @@ public final class StoreSetup implements CallObserver {
   private final Map<LibraryName, Boolean> known = new HashMap<>();
   private final Deferred<SqlDialect> dialect = new Deferred<>(this::findDialect);
 
+  private final Deferred<FixContext.Manager> manager = new Deferred<>(this::findManager);
+
   public StoreSetup(ModuleContext module) {
     this.module = module;
   }
@@ -35,6 +42,36 @@ public final class StoreSetup implements CallObserver {
 
   public SqlDialect dialect() {
     return dialect.get();
+  }
+
+  /** Returns the bean that opens a transaction of the relational database. */
+  public FixContext.Manager transactionManager() {
+    return manager.get();
+  }
+
+  private FixContext.Manager findManager() {
+    List<String> classes =
+        List.of("JpaTransactionManager", "JdbcTransactionManager", "DataSourceTransactionManager");
+    return classes.stream()
+        .flatMap(name -> module.project().filesContaining(name).stream())
+        .flatMap(file -> module.project().typesIn(file).stream())
+        .flatMap(type -> type.declaredMethods(method -> method.hasAnnotation("Bean")))
+        .filter(
+            method ->
+                CallStack.partsOf(method, Expression.Creation.class)
+                    .anyMatch(made -> classes.contains(made.type().simpleName())))
+        .sorted(Comparator.comparing(method -> !method.declaration().hasAnnotation("Primary")))
+        .map(
+            method ->
+                method.declaration().annotations().stream()
+                    .filter(each -> each.simpleName().equals("Bean"))
+                    .flatMap(
+                        bean -> ConstantTexts.in(bean, method.owner(), "value", "name").stream())
+                    .findFirst()
+                    .orElse(method.declaration().name()))
+        .findFirst()
+        .map(bean -> new FixContext.Manager(bean, /* exists= */ true))
+        .orElseGet(() -> new FixContext.Manager("transactionManager", hasDataModule("jpa")));
   }
 
   boolean isPostgresql() {
