@@ -119,7 +119,7 @@
 
 - name: sets the mode of the binding
   fixture: cloud-stream-header-is-null
-  advice: to MANUAL, or remove the acknowledgment
+  advice: 'Set spring.cloud.stream.kafka.bindings.settle-in-0.consumer.ack-mode to MANUAL'
   edits:
     - file: application.properties
       old: '=settlement'
@@ -129,7 +129,7 @@
 
 - name: removes the acknowledgment
   fixture: cloud-stream-header-is-null
-  advice: to MANUAL, or remove the acknowledgment
+  advice: 'Set spring.cloud.stream.kafka.bindings.settle-in-0.consumer.ack-mode to MANUAL'
   edits:
     - file: Functions.java
       old: 'message.getHeaders().get(KafkaHeaders.ACKNOWLEDGMENT, Acknowledgment.class).acknowledge();'
@@ -165,7 +165,7 @@
 
 - name: acknowledges in Micronaut
   fixture: micronaut-never-commits
-  advice: or use OffsetStrategy.SYNC
+  advice: 'Take an Acknowledgement parameter and call ack() when the record has been processed'
   edits:
     - {file: Billing.java, old: 'String order', new: 'String order, Acknowledgement acknowledgement'}
     - file: Billing.java
@@ -181,6 +181,6 @@
 
 - name: lets Micronaut commit
   fixture: micronaut-never-commits
-  advice: or use OffsetStrategy.SYNC
+  advice: 'Take an Acknowledgement parameter and call ack() when the record has been processed'
   edits:
     - {file: Billing.java, old: 'DISABLED', new: 'SYNC'}

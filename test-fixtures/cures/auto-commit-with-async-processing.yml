@@ -114,7 +114,7 @@
 
 - name: waits in the topology
   fixture: ../../streams-external-effect/fires/post-in-peek-method-reference
-  advice: wait for the task there
+  advice: 'Process the record on the thread that receives it'
   edits:
     - {file: BookingPipeline.java, old: 'discarding())', new: 'discarding()).join()'}
 
@@ -234,13 +234,13 @@
 
 - name: defers commits
   fixture: reactor-flat-map-acknowledges-out-of-order
-  advice: maxDeferredCommits()
+  advice: 'Use concatMap(), per partition after groupBy() if needed'
   edits:
     - {file: KafkaConfiguration.java, old: 'options.subscription', new: 'options.maxDeferredCommits(100).subscription'}
 
 - name: drops the options that defer commits
   fixture: reactor-flat-map-acknowledges-out-of-order
-  advice: maxDeferredCommits()
+  advice: 'Use concatMap(), per partition after groupBy() if needed'
   stays: true
   edits:
     - file: KafkaConfiguration.java

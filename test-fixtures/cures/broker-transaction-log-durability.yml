@@ -6,7 +6,7 @@
 
 - name: adds a broker
   fixture: more-copies-than-brokers
-  advice: Add brokers
+  advice: 'Set KAFKA_TRANSACTION_STATE_LOG_REPLICATION_FACTOR to 2 and keep transaction.state.log.min.isr no higher'
   edits:
     - file: docker-compose.yml
       old: 'services:'
@@ -62,7 +62,7 @@
 
 - name: adds a broker for the offsets
   fixture: more-copies-of-offsets-than-brokers
-  advice: Add brokers
+  advice: 'Set KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR to 2'
   edits:
     - file: docker-compose.yml
       old: 'services:'

@@ -6,7 +6,7 @@
 
 - name: lowers the timeout
   fixture: default-of-kafka-streams
-  advice: or lower
+  advice: 'Set transaction.max.timeout.ms to 10000 or more'
   edits:
     - file: Ropes.java
       old: 'EXACTLY_ONCE_V2);'

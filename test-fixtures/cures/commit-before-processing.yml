@@ -54,7 +54,7 @@
 
 - name: keeps the sum in a state store
   fixture: ../../streams-external-effect/fires/post-in-punctuation
-  advice: keep what is pending in a state store
+  advice: 'Finish the work before the processor returns'
   edits:
     - {file: ConsumptionReporter.java, old: 'private double sum;', new: 'private KeyValueStore<String, Double> sums;'}
     - file: ConsumptionReporter.java
@@ -173,7 +173,7 @@
 
 - name: seeks in the rebalance listener
   fixture: startup-poll-is-committed
-  advice: set the start position in onPartitionsAssigned()
+  advice: 'Process the records of that poll too'
   edits:
     - file: src/main/java/com/example/search/StartPosition.java
       new: |
@@ -239,7 +239,7 @@
 
 - name: takes the payload
   fixture: quarkus-ack-in-database-transaction
-  advice: Take the payload instead of the Message, or call ack() after
+  advice: 'Take the payload instead of the Message'
   edits:
     - {file: Bookings.java, old: 'return booking.ack();', new: ''}
     - {file: Bookings.java, old: 'booking.getPayload()', new: 'booking'}
@@ -247,7 +247,7 @@
 
 - name: acknowledges after the transactional method
   fixture: quarkus-ack-in-database-transaction
-  advice: Take the payload instead of the Message, or call ack() after
+  advice: 'Take the payload instead of the Message'
   edits:
     - {file: Bookings.java, old: 'return booking.ack();', new: ''}
     - {file: Bookings.java, old: 'booking.getPayload()', new: 'booking'}

@@ -52,7 +52,7 @@
 
 - name: remembers the id after the commit
   fixture: mark-in-memory-before-the-commit
-  advice: add it only after they are committed
+  advice: 'The processed ids are in memory, outside any transaction'
   edits:
     - file: OrderListener.java
       old: |-

@@ -71,7 +71,7 @@
 
 - name: rethrows to a processor
   fixture: listener-logs
-  advice: 'Rethrow the exception, and give'
+  advice: 'Rethrow the exception, and declare a DefaultAfterRollbackProcessor<Object, Object> bean'
   edits:
     - {file: Returns.java, old: 'failed", e);', new: 'failed", e); throw e;'}
     - file: src/main/java/example/library/Setup.java
@@ -93,7 +93,7 @@
 
 - name: adds a processor without rethrowing
   fixture: listener-logs
-  advice: 'Rethrow the exception, and give'
+  advice: 'Rethrow the exception, and declare a DefaultAfterRollbackProcessor<Object, Object> bean'
   stays: true
   edits:
     - file: src/main/java/example/library/Setup.java

@@ -15,7 +15,7 @@
 
 - name: sets the interval in the cluster
   fixture: legacy-producer
-  advice: execution.checkpointing.interval
+  advice: 'Call enableCheckpointing() on the environment'
   edits:
     - file: conf/flink-conf.yaml
       new: |
@@ -23,7 +23,7 @@
 
 - name: sets the interval in a script
   fixture: script
-  advice: or set execution.checkpointing.interval
+  advice: 'Call enableCheckpointing() on the environment'
   edits:
     - {file: readings.sql, old: '-- SET', new: 'SET'}
 

@@ -1,6 +1,6 @@
 - name: declares an after-rollback processor
   fixture: ../../unmet-guarantee/fires/call-of-an-unknown-library
-  advice: Declare a bean of type AfterRollbackProcessor<Object, Object>
+  advice: 'Declare a DefaultAfterRollbackProcessor<Object, Object> bean'
   edits:
     - file: src/main/java/example/billing/Recovery.java
       new: |
@@ -25,7 +25,7 @@
 
 - name: declares it with types that Boot ignores
   fixture: ../../unmet-guarantee/fires/call-of-an-unknown-library
-  advice: Declare a bean of type AfterRollbackProcessor<Object, Object>
+  advice: 'Declare a DefaultAfterRollbackProcessor<Object, Object> bean'
   stays: true
   edits:
     - file: src/main/java/example/billing/Recovery.java

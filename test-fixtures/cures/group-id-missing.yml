@@ -1,6 +1,6 @@
 - name: names a group for auto-commit
   fixture: auto-commit-without-group
-  advice: 'or remove enable.auto.commit'
+  advice: 'Set ConsumerConfig.GROUP_ID_CONFIG to "<group name>" in FleeceLog.java'
   edits:
     - {file: FleeceLog.java, old: '"kafka:9092");', new: '"kafka:9092"); in.put(ConsumerConfig.GROUP_ID_CONFIG, "log");'}
     - file: FleeceLog.java
@@ -9,13 +9,13 @@
 
 - name: removes auto-commit
   fixture: auto-commit-without-group
-  advice: 'or remove enable.auto.commit'
+  advice: 'Set ConsumerConfig.GROUP_ID_CONFIG to "<group name>" in FleeceLog.java'
   edits:
     - {file: FleeceLog.java, old: 'in.put("enable.auto.commit", "true");', new: ''}
 
 - name: names a group to subscribe
   fixture: subscribe-without-group
-  advice: 'or use assign()'
+  advice: 'Set ConsumerConfig.GROUP_ID_CONFIG to "<group name>" in PondLog.java'
   edits:
     - {file: PondLog.java, old: '"kafka:9092");', new: '"kafka:9092"); in.put(ConsumerConfig.GROUP_ID_CONFIG, "log");'}
     - file: PondLog.java
@@ -24,7 +24,7 @@
 
 - name: assigns the partitions
   fixture: subscribe-without-group
-  advice: 'or use assign()'
+  advice: 'Set ConsumerConfig.GROUP_ID_CONFIG to "<group name>" in PondLog.java'
   edits:
     - {file: PondLog.java, old: 'subscribe(List.of("ponds"))', new: 'assign(List.of(new TopicPartition("ponds", 0)))'}
     - file: PondLog.java
@@ -33,7 +33,7 @@
 
 - name: names the group after creating the consumer
   fixture: subscribe-without-group
-  advice: 'or use assign()'
+  advice: 'Set ConsumerConfig.GROUP_ID_CONFIG to "<group name>" in PondLog.java'
   stays: true
   edits:
     - {file: PondLog.java, old: 'ponds.subscribe', new: 'in.put("group.id", "log"); ponds.subscribe'}

@@ -126,7 +126,7 @@
 
 - name: gives the group its own value first
   fixture: group-reads-the-prefix
-  advice: first write its present value there
+  advice: 'group.id reads this value too, so first copy the current value there'
   edits:
     - {file: application.properties, old: '${spring.kafka.producer.transaction-id-prefix}', new: 'billing'}
     - {file: application.properties, old: 'prefix=billing', new: 'prefix=billing-${HOSTNAME:${random.uuid}}-'}

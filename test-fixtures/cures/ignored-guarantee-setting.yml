@@ -166,7 +166,7 @@
 
 - name: removes the id in Micronaut
   fixture: micronaut-id-without-send-to-transaction
-  advice: remove the id
+  advice: 'Set offsetStrategy = OffsetStrategy.SEND_TO_TRANSACTION and max.poll.records=1'
   edits:
     - {file: Pricing.java, old: 'producerTransactionalId = "pricing-${HOSTNAME}",', new: ''}
 
@@ -227,7 +227,7 @@
 
 - name: gives the container an error handler
   fixture: cloud-stream-dead-letters-for-batches-on-old-binder
-  advice: remove enable-dlq and give the container
+  advice: 'Upgrade the binder to 4.0.2 or later'
   edits:
     - file: application.properties
       old: 'spring.cloud.stream.kafka.bindings.settle-in-0.consumer.enable-dlq=true'
@@ -249,7 +249,7 @@
 
 - name: leaves the record to the error function
   fixture: cloud-stream-dead-letters-beside-error-function
-  advice: remove enable-dlq and let that function
+  advice: 'Remove error-handler-definition'
   edits:
     - file: application.properties
       old: 'spring.cloud.stream.kafka.bindings.settle-in-0.consumer.enable-dlq=true'
@@ -264,7 +264,7 @@
 
 - name: sends failed records on
   fixture: cloud-stream-dead-letters-of-reactive-function
-  advice: remove enable-dlq and send failed records on
+  advice: 'Take one record instead of a Flux'
   edits:
     - file: application.properties
       old: 'spring.cloud.stream.kafka.bindings.settle-in-0.consumer.enable-dlq=true'

@@ -8,7 +8,7 @@
 
 - name: shortens the wait
   fixture: pauses-before-the-first-send
-  advice: shorten the wait
+  advice: 'Set ConsumerConfig.MAX_POLL_RECORDS_CONFIG to "214" in PressForwarder.java'
   edits:
     - {file: PressForwarder.java, old: 'sleep(700)', new: 'sleep(70)'}
 
@@ -20,7 +20,7 @@
 
 - name: lowers the timeout in Boot
   fixture: boot-listener
-  advice: or lower
+  advice: 'Set spring.kafka.consumer.properties.max.poll.interval.ms: 60000 or more'
   edits:
     - {file: application.yml, old: '60000', new: '20000'}
 

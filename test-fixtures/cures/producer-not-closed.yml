@@ -1,6 +1,6 @@
 - name: flushes first
   fixture: closed-at-once
-  advice: Call flush() first, or call close() without a timeout
+  advice: 'Call flush() first'
   edits:
     - file: NecklaceExport.java
       old: 'producer.close('
@@ -10,13 +10,13 @@
 
 - name: closes without a timeout
   fixture: closed-at-once
-  advice: Call flush() first, or call close() without a timeout
+  advice: 'Call flush() first'
   edits:
     - {file: NecklaceExport.java, old: 'Duration.ZERO', new: ''}
 
 - name: flushes before the sends
   fixture: closed-at-once
-  advice: Call flush() first, or call close() without a timeout
+  advice: 'Call flush() first'
   stays: true
   edits:
     - file: NecklaceExport.java

@@ -20,7 +20,7 @@
 
 - name: keeps a producer and an id for each thread
   fixture: rest-controller
-  advice: a producer and id each
+  advice: 'Create the producer and call initTransactions() once, then reuse it'
   edits:
     - file: TicketDesk.java
       old: |-
@@ -49,7 +49,7 @@
 
 - name: locks one producer for all requests
   fixture: rest-controller
-  advice: a producer and id each
+  advice: 'a lock around each transaction'
   edits:
     - file: TicketDesk.java
       old: |-

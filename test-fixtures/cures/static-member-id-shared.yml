@@ -1,20 +1,20 @@
 - name: uses the pod name
   fixture: boot-consumer-properties
-  advice: StatefulSet pod name, or remove it
+  advice: 'Build spring.kafka.consumer.properties.group.instance.id from a stable instance name'
   edits:
     - {file: deployment.yaml, old: 'kind: Deployment', new: 'kind: StatefulSet'}
     - {file: application.yml, old: 'id: harvests-view', new: 'id: ${HOSTNAME}'}
 
 - name: only changes to a StatefulSet
   fixture: boot-consumer-properties
-  advice: StatefulSet pod name, or remove it
+  advice: 'Build spring.kafka.consumer.properties.group.instance.id from a stable instance name'
   stays: true
   edits:
     - {file: deployment.yaml, old: 'kind: Deployment', new: 'kind: StatefulSet'}
 
 - name: removes the id
   fixture: boot-consumer-properties
-  advice: StatefulSet pod name, or remove it
+  advice: 'Build spring.kafka.consumer.properties.group.instance.id from a stable instance name'
   edits:
     - file: application.yml
       old: |-

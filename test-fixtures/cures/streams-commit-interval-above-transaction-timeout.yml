@@ -6,7 +6,7 @@
 
 - name: raises the timeout
   fixture: boot-yaml
-  advice: or raise
+  advice: 'Set spring.kafka.streams.properties.commit.interval.ms: 100'
   edits:
     - file: application.yml
       old: 'exactly_once_v2'
@@ -14,7 +14,7 @@
 
 - name: raises the timeout of the Boot producer
   fixture: boot-yaml
-  advice: or raise
+  advice: 'Set spring.kafka.streams.properties.commit.interval.ms: 100'
   stays: true
   edits:
     - file: application.yml

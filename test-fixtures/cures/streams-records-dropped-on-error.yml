@@ -1,6 +1,6 @@
 - name: removes the handler
   fixture: class-name-with-exactly-once
-  advice: or remove
+  advice: 'Use a handler that writes to a dead-letter topic'
   edits:
     - file: MeterStreamsConfiguration.java
       old: "settings.put(\n        StreamsConfig.DEFAULT_DESERIALIZATION_EXCEPTION_HANDLER_CLASS_CONFIG,\n        LogAndContinueExceptionHandler.class.getName());"

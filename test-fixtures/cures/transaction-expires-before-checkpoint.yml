@@ -12,7 +12,7 @@
 
 - name: raises the timeout and the limit
   fixture: table
-  advice: raise both
+  advice: 'Take checkpoints more often, at an interval well below this timeout'
   edits:
     - {file: ReadingsJob.java, old: '900000', new: '3600000'}
     - file: server.properties
@@ -24,7 +24,7 @@
 
 - name: raises only the timeout
   fixture: table
-  advice: raise both
+  advice: 'Take checkpoints more often, at an interval well below this timeout'
   stays: true
   edits:
     - {file: ReadingsJob.java, old: '900000', new: '3600000'}

@@ -29,15 +29,15 @@
 
 - name: names the manager of Boot
   fixture: jpa-and-kafka
-  advice: Name the database manager
+  advice: Declare a JpaTransactionManager
   edits:
     - {file: Returns.java, old: '@Transactional', new: '@Transactional("transactionManager")'}
 
-- name: names a declared manager
+- name: makes the declared manager primary
   fixture: two-declared-managers
-  advice: Name the database manager
+  advice: Add @Primary
   edits:
-    - {file: Returns.java, old: '@Transactional', new: '@Transactional("transactionManager")'}
+    - {file: Managers.java, old: 'JpaTransactionManager transactionManager', new: '@org.springframework.context.annotation.Primary JpaTransactionManager transactionManager'}
 
 - name: gives the manager both names
   fixture: repositories-miss-renamed-manager

@@ -13,7 +13,7 @@
 
 - name: raises the timeout
   fixture: timer-slower-than-timeout
-  advice: raise transaction.timeout.ms
+  advice: 'Commit every 30000 ms or more often'
   edits:
     - {file: Batcher.java, old: '"kafka:9092");', new: '"kafka:9092"); config.put("transaction.timeout.ms", 180_000);'}
 
@@ -27,7 +27,7 @@
 
 - name: shortens the wait for each record
   fixture: batch-listener-of-payloads
-  advice: shorten the wait
+  advice: 'Lower max.poll.records until a transaction ends well within its timeout'
   edits:
     - {file: Returns.java, old: 'sleep(200)', new: 'sleep(20)'}
 
@@ -40,7 +40,7 @@
 
 - name: shortens the wait
   fixture: long-pause-in-a-template
-  advice: shorten it
+  advice: 'Move the wait before the transaction''s first send'
   edits:
     - {file: LockPassage.java, old: 'MINUTES', new: 'SECONDS'}
 
@@ -54,7 +54,7 @@
 
 - name: raises the timeout of a connector
   fixture: connect-default-interval
-  advice: or raise
+  advice: 'Set transaction.boundary.interval.ms to 30000 or less'
   edits:
     - file: orders-source.properties
       old: 'transaction.boundary=interval'
@@ -62,7 +62,7 @@
 
 - name: asks before the first send
   fixture: listener-that-asks
-  advice: Wait before
+  advice: Cap the total wait
   edits:
     - {file: TurfApproval.java, old: 'kafka.send("turf-approvals", request);', new: ''}
     - file: TurfApproval.java
@@ -71,7 +71,7 @@
 
 - name: caps the wait for records
   fixture: ../../oversized-transaction/fires/half-a-million-counted-records
-  advice: cap the total wait
+  advice: Cap the total wait
   edits:
     - file: SnowDepths.java
       old: 'count >= 500_000'
@@ -79,7 +79,7 @@
 
 - name: caps the wait for an answer
   fixture: listener-that-asks
-  advice: cap the total wait
+  advice: Cap the total wait
   edits:
     - {file: TurfApproval.java, old: 'throws IOException', new: 'throws Exception'}
     - file: TurfApproval.java

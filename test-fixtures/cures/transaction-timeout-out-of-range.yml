@@ -14,13 +14,13 @@
 
 - name: raises the limit of the broker
   fixture: client-file-and-compose
-  advice: raise transaction.max.timeout.ms
+  advice: 'Set transaction.timeout.ms to 60000 or less'
   edits:
     - {file: docker-compose.yml, old: 'MS: 60000', new: 'MS: 120000'}
 
 - name: raises the limit in the producer
   fixture: client-file-and-compose
-  advice: raise transaction.max.timeout.ms
+  advice: 'Set transaction.timeout.ms to 60000 or less'
   stays: true
   edits:
     - file: producer.properties
@@ -35,7 +35,7 @@
 
 - name: raises the limit among the Boot properties
   fixture: streams-above-the-broker-of-the-project
-  advice: raise transaction.max.timeout.ms
+  advice: 'Set spring.kafka.streams.properties.producer.transaction.timeout.ms: 60000 or less'
   stays: true
   edits:
     - {file: application.yml, old: 'exactly_once_v2', new: "exactly_once_v2\n        transaction.max.timeout.ms: 120000"}
@@ -56,7 +56,7 @@
 
 - name: raises the limit for Flink
   fixture: flink-default
-  advice: raise transaction.max.timeout.ms
+  advice: 'Set transaction.timeout.ms to "900000" in ReadingsJob.java'
   edits:
     - file: server.properties
       new: |

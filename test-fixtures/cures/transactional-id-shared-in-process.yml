@@ -1,12 +1,12 @@
 - name: gives the second factory its own prefix
   fixture: required-variable-as-two-prefixes
-  advice: its own prefix, or use a single factory
+  advice: 'Give each producer factory its own prefix'
   edits:
     - {file: RefundsConfig.java, old: 'System.getenv("TX_PREFIX")', new: 'System.getenv("TX_PREFIX") + "refunds-"'}
 
 - name: keeps a single factory
   fixture: required-variable-as-two-prefixes
-  advice: its own prefix, or use a single factory
+  advice: 'Give each producer factory its own prefix'
   edits:
     - file: src/main/java/com/acme/RefundsConfig.java
       new: |
@@ -19,7 +19,7 @@
 
 - name: changes only the client id
   fixture: required-variable-as-two-prefixes
-  advice: its own prefix, or use a single factory
+  advice: 'Give each producer factory its own prefix'
   stays: true
   edits:
     - file: RefundsConfig.java

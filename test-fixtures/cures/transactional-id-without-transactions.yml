@@ -1,6 +1,6 @@
 - name: removes the id
   fixture: id-for-idempotence
-  advice: 'or call initTransactions()'
+  advice: 'Call initTransactions() once'
   edits:
     - file: CraneEvents.java
       old: 'config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "crane-events-" + System.getenv("POD_NAME"));'
@@ -8,7 +8,7 @@
 
 - name: sends in a transaction
   fixture: id-for-idempotence
-  advice: 'or call initTransactions()'
+  advice: 'Call initTransactions() once'
   edits:
     - file: CraneEvents.java
       old: 'producer.send(new ProducerRecord<>("crane-events", args[1], args[2]));'
@@ -16,7 +16,7 @@
 
 - name: only initializes
   fixture: id-for-idempotence
-  advice: 'or call initTransactions()'
+  advice: 'Call initTransactions() once'
   stays: true
   edits:
     - file: CraneEvents.java

@@ -41,6 +41,8 @@ public record Wording(Map<Mistake, Explanation> explanations) {
     PLAIN_PRODUCER,
     /** A send commits in a second transaction, inside the first. */
     NESTED_TRANSACTION,
+    /** The same in a method that callers without a transaction may share. */
+    NESTED_TRANSACTION_IN_HELPER,
     /** A transactional producer sends on a thread without a transaction. */
     OTHER_THREAD,
     /** A send joins a database transaction that has completed. */

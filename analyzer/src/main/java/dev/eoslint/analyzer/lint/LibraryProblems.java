@@ -127,6 +127,13 @@ record LibraryProblems(List<Flow> flows, Peers peers) {
                 each -> !each.site().equals(problem.site()) && each.site().contains(problem.site()))
             .map(Grounds.Assumption::text)
             .findFirst();
+    String why = problem.why() + doubt.map(text -> " This assumes: " + text).orElse("");
+    // A library is right to make the request that it is asked for. The caller repeats it.
+    if (!atPeer && !rule.tags().contains("effects")) {
+      why +=
+          " The cause is in %s: override that part, or pass the fix on to its maintainers."
+              .formatted(library);
+    }
     return new Problem(
         place,
         problem.message(),
@@ -136,13 +143,8 @@ record LibraryProblems(List<Flow> flows, Peers peers) {
             ? Optional.of(Severity.WARNING)
             : problem.severity(),
         problem.confidence(),
-        doubt.map(text -> (problem.why() + " This assumes: " + text).strip()).orElse(problem.why()),
-        // A library is right to make the request that it is asked for. The caller repeats it.
-        atPeer || rule.tags().contains("effects")
-            ? problem.fix()
-            : "The cause is in %s: replace that part with code or settings of your own, or tell its maintainers. %s"
-                .formatted(library, problem.fix())
-                .strip(),
+        why.strip(),
+        problem.fix(),
         Optional.empty(),
         problem.counterexample(),
         problem.mitigation(),

@@ -43,7 +43,8 @@ final class UnmatchedGuarantee {
   private static Problem problem(PromiseComment comment) {
     if (comment.guarantee().isPresent()) {
       return Problem.at(
-              comment.site(), "The promise stands at no listener, poll loop, topology or producer.")
+              comment.site(),
+              "This eoslint:guarantee comment is not on a listener, poll loop, topology or producer.")
           .withFix("Move it to one of the pipelines that 'eoslint map' lists.");
     }
     String word = comment.word().orElse("");

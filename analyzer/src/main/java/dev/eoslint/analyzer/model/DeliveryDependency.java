@@ -22,7 +22,7 @@ public record DeliveryDependency(Site send, Optional<Site> producer, Site site, 
     /** The code acknowledges a message of another broker after the send. */
     ACKNOWLEDGMENT("the input message is acknowledged"),
     /** The send waits for the broker, so that its caller can rely on it. */
-    CONFIRMATION("the sender takes the record as stored"),
+    CONFIRMATION("assumes that the record is stored"),
     /** The send serves a request to change something, which is answered afterward. */
     RESPONSE("the request succeeds");
 

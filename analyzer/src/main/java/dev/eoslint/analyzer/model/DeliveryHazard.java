@@ -503,8 +503,26 @@ public sealed interface DeliveryHazard {
    * @param site the annotation
    * @param write a write that commits on its own under the Kafka manager; empty if the framework
    *     cannot choose a manager at all
+   * @param tie the details if it cannot choose
    */
-  record UnnamedManager(Site site, Optional<Site> write) implements DeliveryHazard {}
+  record UnnamedManager(Site site, Optional<Site> write, @Internal Optional<Tie> tie)
+      implements DeliveryHazard {
+    /** Creates a hazard without the details of a tie. */
+    public UnnamedManager(Site site, Optional<Site> write) {
+      this(site, write, Optional.empty());
+    }
+
+    /**
+     * Two managers of which neither is primary.
+     *
+     * @param application the root of the module that has them
+     * @param databaseManager its bean method; empty if Spring Boot creates it, which it does for
+     *     JPA
+     * @param followed whether the annotation was met in a listener or on the way to a send
+     */
+    @Internal
+    public record Tie(String application, Optional<Site> databaseManager, boolean followed) {}
+  }
 
   /**
    * No transaction manager has the name that the repositories of Spring Data ask for.

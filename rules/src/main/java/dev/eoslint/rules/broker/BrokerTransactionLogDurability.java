@@ -121,8 +121,9 @@ public final class BrokerTransactionLogDurability implements Rule {
                             "Kafka cannot create the transaction log, so every initTransactions()"
                                 + " call times out.")
                         .withFix(
-                            "Add brokers, or %s and keep transaction.state.log.min.isr no higher."
-                                .formatted(replicas.changeTo(facts.size().number()).clause())))
+                            replicas
+                                .changeTo(facts.size().number())
+                                .text(" and keep transaction.state.log.min.isr no higher.")))
                 .withSeverity(Severity.ERROR))
         : Optional.empty();
   }
@@ -138,9 +139,7 @@ public final class BrokerTransactionLogDurability implements Rule {
                         .withWhy(
                             "Kafka cannot create the offsets topic, so no consumer group can"
                                 + " commit.")
-                        .withFix(
-                            "Add brokers, or %s."
-                                .formatted(replicas.changeTo(facts.size().number()).clause())))
+                        .withFix(replicas.changeTo(facts.size().number()).text()))
                 .withSeverity(Severity.ERROR))
         : Optional.empty();
   }

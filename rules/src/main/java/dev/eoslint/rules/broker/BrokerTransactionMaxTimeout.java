@@ -61,10 +61,7 @@ public final class BrokerTransactionMaxTimeout implements Rule {
                     .withWhy(
                         "initTransactions() fails with a KafkaException for %s."
                             .formatted(time.explanation()))
-                    .withFix(
-                        maximum
-                            .changeTo(time.milliseconds())
-                            .text(" or more, or lower the producer's transaction.timeout.ms."))
+                    .withFix(maximum.changeTo(time.milliseconds()).text(" or more."))
                     .withRelated(time.site(), time.explanation()));
   }
 

@@ -135,6 +135,6 @@ record SharedValue(String value, List<Setting> places) {
 
   /** Returns the fix for a replication factor, which applies only when a topic is created. */
   String raiseReplicasTo(long replicas) {
-    return changeTo(replicas).text(". An existing topic also needs a partition reassignment.");
+    return changeTo(replicas).text(", with a partition reassignment for an existing topic.");
   }
 }

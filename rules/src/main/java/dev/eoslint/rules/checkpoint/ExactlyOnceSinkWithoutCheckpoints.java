@@ -57,8 +57,7 @@ public final class ExactlyOnceSinkWithoutCheckpoints implements Rule {
                   sink.site(),
                   "Exactly-once sink needs checkpoints, but nothing in the project enables them.")
               .withWhy(NO_COMMIT)
-              .withFix(
-                  "Call enableCheckpointing() on the environment, or set execution.checkpointing.interval for the job or the cluster.")
+              .withFix("Call enableCheckpointing() on the environment.")
               .withConfidence(Confidence.MEDIUM)
               .withRelated(job.site(), "the job"));
     }

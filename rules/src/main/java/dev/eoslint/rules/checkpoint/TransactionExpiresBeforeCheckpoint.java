@@ -95,6 +95,6 @@ public final class TransactionExpiresBeforeCheckpoint implements Rule {
   private static String fix(Setting timeout, long interval) {
     return 2 * interval <= BROKER_LIMIT
         ? SettingFix.change(timeout, BROKER_LIMIT).text(", the most that brokers allow by default.")
-        : "Take checkpoints more often, or raise both this timeout and transaction.max.timeout.ms on the brokers.";
+        : "Take checkpoints more often, at an interval well below this timeout.";
   }
 }

@@ -85,9 +85,7 @@ public final class WeakDefaultsOnOldClient implements Rule {
         Weakness.inFlight(producer).isPresent() || Weakness.noRetries(producer).isPresent();
     return conflicts
         ? producer.set(Keys.ACKS, "all").text()
-        : producer
-            .set(Keys.IDEMPOTENCE, true)
-            .text(", which implies acks=all, or upgrade kafka-clients to 3.2 or later.");
+        : producer.set(Keys.IDEMPOTENCE, true).text(", which implies acks=all.");
   }
 
   private static Optional<DeliveryDependency> dependency(ConfiguredClient producer) {

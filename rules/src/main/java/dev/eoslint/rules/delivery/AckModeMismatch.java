@@ -78,8 +78,7 @@ public final class AckModeMismatch implements Rule {
             : "set spring.kafka.listener.ack-mode to manual";
     return new HazardText(
             "Listener takes an Acknowledgment, but the ack mode is %s.".formatted(mismatch.mode()),
-            "The container has none to pass. Every record fails before the listener runs, and the"
-                + " default error handler then skips it.",
+            "The container passes one only in the manual modes. Every record fails before the listener runs, and the default error handler then skips it.",
             "Remove the parameter. Or, if all listeners of the factory acknowledge and auto-commit is off, %s."
                 .formatted(setting))
         .at(mismatch);

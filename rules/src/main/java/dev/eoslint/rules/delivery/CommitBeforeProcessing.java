@@ -68,9 +68,7 @@ public final class CommitBeforeProcessing implements Rule {
         .withWhy(
             "A poll that only waits for the assignment can return records too, and the group never"
                 + " reads them again.")
-        .withFix(
-            "Process the records of that poll, or remove it and set the start position in"
-                + " onPartitionsAssigned().")
+        .withFix("Process the records of that poll too.")
         .withRelated(fault.other(), "discards its records")
         .withPath(fault.path());
   }

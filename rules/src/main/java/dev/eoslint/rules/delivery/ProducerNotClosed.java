@@ -54,6 +54,6 @@ public final class ProducerNotClosed implements Rule {
   private static Problem closedAtOnce(Site close) {
     return Problem.at(close, "The producer is closed with a zero timeout while sends are pending.")
         .withWhy("Buffered records are discarded.")
-        .withFix("Call flush() first, or call close() without a timeout.");
+        .withFix("Call flush() first.");
   }
 }

@@ -2,18 +2,23 @@ package dev.eoslint.rules.delivery;
 
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.DeliveryHazard;
+import dev.eoslint.analyzer.model.DeliveryHazard.UnnamedManager;
+import dev.eoslint.analyzer.model.DeliveryHazard.UnnamedManager.Tie;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
+import dev.eoslint.analyzer.rule.Remedy.Snippet;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.hazard.SendProblems;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -32,21 +37,37 @@ import java.util.stream.Stream;
     tags = {"transactions", "database"})
 @Needs
 public final class TransactionManagerMismatch implements Rule {
+  private static final Snippet JPA_MANAGER =
+      Snippet.java(
+          """
+          @Bean @Primary
+          JpaTransactionManager transactionManager(EntityManagerFactory factory) {
+            return new JpaTransactionManager(factory);
+          }""");
+  private static final Snippet JDBC_MANAGER =
+      Snippet.java(
+          """
+          @Bean @Primary
+          DataSourceTransactionManager transactionManager(DataSource dataSource) {
+            return new DataSourceTransactionManager(dataSource);
+          }""");
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
+    List<UnnamedManager> methods = application.hazards(UnnamedManager.class).toList();
     Stream<Problem> unnamed =
-        application
-            .hazards(DeliveryHazard.UnnamedManager.class)
-            .map(
-                method ->
-                    method
-                        .write()
-                        .map(write -> kafkaOnly(method.site(), write))
-                        .orElseGet(
-                            () ->
-                                ambiguous(method.site())
-                                    .withCause(moduleAt(method.site(), application))));
+        Stream.concat(
+            methods.stream()
+                .flatMap(
+                    method ->
+                        method
+                            .write()
+                            .map(
+                                write ->
+                                    kafkaOnly(method.site(), write)
+                                        .withCause(moduleAt(method.site(), application)))
+                            .stream()),
+            ties(methods));
     return Stream.concat(
             Stream.concat(
                 unnamed,
@@ -55,6 +76,28 @@ public final class TransactionManagerMismatch implements Rule {
                     .map(TransactionManagerMismatch::misnamed)),
             SendProblems.stray(application, DeliveryHazard.StraySend.Reason.OTHER_FACTORY))
         .toList();
+  }
+
+  /**
+   * Returns the annotations that cannot choose a manager. Those near Kafka stand for all of their
+   * application, so that accepting them accepts the one mistake. Without any, the others are
+   * reported.
+   */
+  private static Stream<Problem> ties(List<UnnamedManager> methods) {
+    Set<String> nearKafka =
+        methods.stream()
+            .flatMap(method -> method.tie().stream())
+            .filter(Tie::followed)
+            .map(Tie::application)
+            .collect(Collectors.toSet());
+    return methods.stream()
+        .flatMap(
+            method ->
+                method
+                    .tie()
+                    .filter(tie -> tie.followed() || !nearKafka.contains(tie.application()))
+                    .map(tie -> ambiguous(method.site(), tie))
+                    .stream());
   }
 
   /** One primary bean settles all annotations of a module. */
@@ -74,17 +117,30 @@ public final class TransactionManagerMismatch implements Rule {
         .withWhy(
             "Spring Boot creates no JDBC transaction manager beside a Kafka one. Each statement"
                 + " commits on its own and is not rolled back.")
-        .withFix("Declare a JdbcTransactionManager bean and mark it @Primary.")
+        .withFix("Declare a DataSourceTransactionManager bean and mark it @Primary.")
+        .withSnippet(JDBC_MANAGER)
         .withRelated(write, "commits on its own");
   }
 
-  private static Problem ambiguous(Site annotation) {
-    return Problem.at(
-            annotation,
-            "@Transactional names no manager, but both the database and Kafka have one.")
-        .withWhy("Neither is primary, so each call throws NoUniqueBeanDefinitionException.")
-        .withFix(
-            "Name the database manager's bean, as in Spring's @Transactional(\"transactionManager\"). If you declare that bean, @Primary on it covers all annotations.");
+  private static Problem ambiguous(Site annotation, Tie tie) {
+    Problem problem =
+        Problem.at(
+                annotation,
+                "@Transactional names no manager, but both the database and Kafka have one.")
+            .withWhy("Every such method in the application throws NoUniqueBeanDefinitionException.")
+            .withCause(tie);
+    return tie.databaseManager()
+        .map(
+            bean ->
+                problem
+                    .withFix("Add @Primary to the bean of the database's transaction manager.")
+                    .withRelated(bean, "the database's transaction manager"))
+        .orElseGet(
+            () ->
+                problem
+                    .withFix(
+                        "Declare a JpaTransactionManager bean named transactionManager, and mark it @Primary.")
+                    .withSnippet(JPA_MANAGER));
   }
 
   private static Problem misnamed(DeliveryHazard.MisnamedManager bean) {

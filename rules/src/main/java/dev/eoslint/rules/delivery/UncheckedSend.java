@@ -107,7 +107,6 @@ public final class UncheckedSend implements Rule {
   private static Problem unnoticed(UnobservedSend send) {
     return Problem.at(send.site(), "The result of send() can go unchecked.")
         .withWhy("A failed send goes unnoticed: neither flush() nor close() reports it.")
-        .withFix(
-            "Handle the exception in a callback, or call get() on the returned future on every path.");
+        .withFix("Call get() on the returned future on every path.");
   }
 }

@@ -37,9 +37,7 @@ final class HarmAdvice {
           case UNCONFIRMED_SEND, UNOBSERVED_SEND -> ofSend(harm);
           case HAND_OFF, OUT_OF_ORDER ->
               flow.filter(it -> it.origin().kind() != Flow.Kind.LOOP)
-                  .map(
-                      any ->
-                          "Process the record on the thread that receives it, or wait for the task there and let its failure propagate.");
+                  .map(any -> "Process the record on the thread that receives it.");
           case COMMIT_AFTER_FAILURE ->
               flow.filter(this::hasNoAutoCommit)
                   .map(
@@ -47,9 +45,7 @@ final class HarmAdvice {
                           "Commit only after the records have been processed, not in cleanup code.");
           case EARLY_COMMIT ->
               flow.filter(it -> it.origin().kind() == Flow.Kind.TOPOLOGY)
-                  .map(
-                      any ->
-                          "Finish the work before the processor returns, or keep what is pending in a state store.");
+                  .map(any -> "Finish the work before the processor returns.");
           case BUFFERED -> flow.flatMap(this::ofBuffer);
           case SEND_SKIPPED -> topologyAt(harm.site()).map(HarmAdvice::ofSkippedOutput);
           case MARKED_EARLY -> ofMark(harm);
@@ -68,7 +64,7 @@ final class HarmAdvice {
             && topologyAt(mark).isEmpty();
     return inMemory
         ? Optional.of(
-            "The processed ids are in memory, outside any transaction. Store each id in the same database transaction as the other writes, or add it only after they are committed.")
+            "The processed ids are in memory, outside any transaction. Store each id in the same database transaction as the other writes.")
         : Optional.empty();
   }
 
@@ -88,8 +84,7 @@ final class HarmAdvice {
   private Optional<String> ofSend(ProvenHarm harm) {
     // The cause is not the send if the code waits for it and then catches its failure.
     if (!harm.site().equals(harm.work())) {
-      return Optional.of(
-          "Let the failure of the send propagate, or store the record so that it is sent again.");
+      return Optional.of("Let the failure of the send propagate.");
     }
     return Optional.ofNullable(senderBySite.get(harm.work())).flatMap(HarmAdvice::howToWait);
   }
@@ -120,8 +115,7 @@ final class HarmAdvice {
                   ? "in the flush() or preCommit() of the task"
                   : "before the offsets are committed";
         };
-    return Optional.of(
-        "Write the buffer out %s, or keep it in a store that survives a crash.".formatted(write));
+    return Optional.of("Write the buffer out %s.".formatted(write));
   }
 
   private boolean hasNoAutoCommit(Flow flow) {

@@ -9,8 +9,7 @@ public final class HarmTexts {
 
   private static final String NEVER_AGAIN =
       "The record is never read again, so an outage loses every record that fails during it.";
-  private static final String KEEP =
-      "Let the exception propagate so that the record is retried, or send the record to a dead-letter topic and wait for that send.";
+  private static final String KEEP = "Let the exception propagate so that the record is retried.";
   private static final String WAIT =
       "Call get() on the future of each send, and let its exception propagate.";
   private static final String FAILS = "the call that can fail";
@@ -39,13 +38,13 @@ public final class HarmTexts {
               harm,
               "Records wait in memory while their offsets are committed.",
               "A crash or a rebalance loses every record that is still in the buffer.",
-              "Write the buffer out before the offsets are committed, or keep it in a store that survives a crash.",
+              "Write the buffer out before the offsets are committed.",
               "commits past the buffered records");
       case COMMIT_AFTER_FAILURE ->
           at(
               harm,
               "Offsets are committed even when the processing of a record has failed.",
-              "This commits the position of the whole poll, as close() does with auto-commit, so the unprocessed records are never read again.",
+              "The commit covers the whole poll, so its unprocessed records are never read again.",
               "Set enable.auto.commit to false, and commit only after the records have been processed, not in cleanup code.",
               FAILS);
       case SWALLOWED ->
@@ -59,8 +58,8 @@ public final class HarmTexts {
           at(
               harm,
               "Records are taken out of a buffer, and a failure to process them is swallowed.",
-              "Their offsets are committed regardless, so an outage loses every record that is taken out during it.",
-              "Keep the records in the buffer and retry until they are processed, or send them to a dead-letter topic and wait for that send.",
+              "Their offsets are committed anyway, so records that fail during an outage are lost.",
+              "Keep the records in the buffer and retry until they are processed.",
               FAILS);
       case NOT_RECOVERED ->
           at(
@@ -87,8 +86,8 @@ public final class HarmTexts {
           at(
               harm,
               "Nothing acts on the failed items of a bulk write, so their records are skipped.",
-              "The client throws nothing when items are rejected, as under load, and their offsets are committed.",
-              "Write the failed items again, send them to a dead-letter topic, or stop before their offsets are committed.",
+              "The client reports rejected items only in its response, so their offsets are committed.",
+              "Check the response for failed items, and throw before their offsets are committed.",
               FAILS);
       case IGNORED_STATUS ->
           at(
@@ -102,28 +101,28 @@ public final class HarmTexts {
               harm,
               "A failure is swallowed and the transaction is still committed.",
               "The offset of the failed record is committed without its output.",
-              "Rethrow so that the transaction is aborted and retried, or send the record to a dead-letter topic in the same transaction.",
+              "Rethrow so that the transaction is aborted, and then retry its input.",
               FAILS);
       case UNPROCESSED ->
           at(
               harm,
               "This commit goes past records that were never processed.",
               "The group does not read them again.",
-              "Process every record that poll() returns, or seek back to the first unprocessed one of each partition.",
+              "Process every record that poll() returns before committing.",
               "leaves records unprocessed");
       case REFUSED ->
           at(
               harm,
               "The record is skipped if this lock or permit is not free.",
               "Its offset is still committed, so it is never processed.",
-              "If it is refused, throw so that the record is retried, or send the record to a dead-letter topic and wait for that send.",
+              "If it is refused, throw so that the record is retried.",
               "commits the offset");
       case NOT_REWOUND ->
           at(
                   harm,
-                  "The transaction is given up here, but the consumer goes on without seeking back to all aborted records.",
+                  "The transaction ends without a commit, but the consumer does not seek back to all of its records.",
                   "Its position is already past them, so the next commit skips them and they are lost.",
-                  "After every abort, seek each assigned partition to its committed offset and leave the loop over the records, or rethrow and stop. After closing the producer, always stop.",
+                  "After every abort, seek each assigned partition to its committed offset and leave the loop over the records. After closing the producer, stop instead.",
                   "the poll")
               .withSeverity(Severity.WARNING);
       case HAND_OFF, OUT_OF_ORDER ->
@@ -152,45 +151,45 @@ public final class HarmTexts {
       case MARKED_EARLY ->
           at(
                   harm,
-                  "The duplicate check skips a record that was marked as done before its processing had finished.",
-                  "After a failure or crash in between, the retry looks like a duplicate, so the processing is never finished.",
-                  "Mark the record as done only after its processing has succeeded, and make that processing safe to repeat. If all writes go to one database, do both in one transaction instead.",
+                  "The duplicate check marks a record as done before its processing has finished.",
+                  "If processing fails after that, the retry is skipped as a duplicate and the work is lost.",
+                  "Mark the record as done only after its processing has succeeded, and make that processing safe to repeat. If all writes go to one database, do both in one transaction.",
                   "marks the record as processed")
               .withRelated(harm.work(), "the call that is skipped");
       case SEND_SKIPPED ->
           at(
               harm,
               "A duplicate check also skips this send when a record is redelivered.",
-              "The record is marked as processed before the send is permanent, so after a failure the output is lost.",
+              "If the send fails or aborts, the retry is skipped as a duplicate and the output is lost.",
               "Apply the duplicate check only to the writes outside Kafka, and send on every delivery.",
               "checks for a duplicate");
       case RETRY_THROWS ->
           at(
               harm,
-              "A retry throws on what the first attempt has stored, so this send never commits.",
+              "A retry fails on the data that the first attempt stored, so this send never commits.",
               "The store commits before Kafka. After an abort, every retry fails in the same way, and the output is lost.",
               "If the record has been applied already, skip its writes and send the same outcome again, instead of throwing.",
-              "meets what the first attempt has stored");
+              "finds the data of the first attempt");
       case OTHER_OUTCOME ->
           at(
               harm,
-              "A retry publishes another outcome than the first attempt.",
-              "The store commits before Kafka. After an abort, the retry meets what is stored, and only its outcome reaches consumers.",
+              "A retry publishes a different outcome than the first attempt.",
+              "The store commits before Kafka. After an abort, the retry sees the changed data, so consumers get an outcome that contradicts the store.",
               "Store the outcome under the event's id with the writes. If that id is known, skip the writes and send the stored outcome again.",
-              "meets what the first attempt has stored");
+              "finds the data of the first attempt");
       case SHARED_KEY ->
           at(
               harm,
               "Different operations have the same idempotency key.",
               "The later one is mistaken for a duplicate of the earlier one and is dropped.",
-              "Make the key unique. If it is an offset, add the topic and partition. If several items share it, add the id of each item.",
+              "Make the key unique: add the topic and partition to an offset, and the item's id to a key that several items share.",
               "stores the key");
       case UNSAVED_CHANGE ->
           at(
               harm,
               "The offset is committed, but this change of a detached entity is never saved.",
               "JPA only writes the changes of an entity in the transaction that has loaded it, so the change is lost for every record.",
-              "Load and change the entity in one @Transactional method, or save it.",
+              "Load and change the entity in one @Transactional method.",
               "loads the entity outside a transaction");
       case INVERTED_CHECK ->
           at(
@@ -204,29 +203,29 @@ public final class HarmTexts {
           at(
               harm,
               "A redelivery can repeat this write in spite of the duplicate check.",
-              "The write can be permanent while the check still lets its record pass, or the lookup before it is there for something else.",
+              "The write can commit without the data that the check looks for, so a retry writes again.",
               "Store the event id in the same transaction as the write, and skip every record whose id is already stored.",
               "");
       case SECONDARY_LOST ->
           at(
               harm,
-              "The record counts as processed even if this step is lost.",
-              "The offset is committed without it, so nothing tries it again.",
-              "If it is more than best effort, do it before the commit and let its failure propagate.",
+              "The record's offset is committed even if this work fails or does not finish.",
+              "The record is not redelivered, so the work is never retried.",
+              "Finish it before the offset is committed, and let its exception propagate. If it is only best effort, suppress this finding.",
               FAILS);
       case RETRIED_IN_TRANSACTION ->
           at(
               harm,
               send + " is repeated by a retry inside the same transaction.",
               "The first attempt is not rolled back, so both copies are committed.",
-              "Retry only the call that fails and send after it, or abort and retry the whole transaction.",
+              "Retry only the call that fails, and send after it.",
               FAILS);
       case RECOMMITTED ->
           at(
               harm,
               "The transaction is run again after its commit has timed out.",
               "That commit may have taken effect, so the output is written twice.",
-              "Call commitTransaction() again, or seek to the committed offsets and poll anew.",
+              "After a timeout, retry only commitTransaction().",
               "sends the output");
       case OFFSET_LEFT_OUT ->
           at(

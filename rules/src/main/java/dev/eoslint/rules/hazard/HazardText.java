@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.model.Proof;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.rule.Problem;
+import dev.eoslint.analyzer.rule.Remedy;
 import java.util.Optional;
 
 /** Words that fit any framework, for the parts that a hazard's own explanation leaves out. */
@@ -35,8 +36,10 @@ public record HazardText(String message, String why, String fix) {
 
   private Problem at(Site site, Explanation own, Value topic) {
     String text = own.message().orElse(message);
-    return Problem.at(site, text.replace(Explanation.SEND, SendProblems.sendTo(topic)))
-        .withWhy(own.why().orElse(why))
-        .withFix(own.fix().orElse(fix));
+    Problem problem =
+        Problem.at(site, text.replace(Explanation.SEND, SendProblems.sendTo(topic)))
+            .withWhy(own.why().orElse(why))
+            .withFix(own.fix().orElse(fix));
+    return own.code().map(Remedy.Snippet::java).map(problem::withSnippet).orElse(problem);
   }
 }

@@ -145,11 +145,11 @@ public final class ListenerProblems {
         switch (handler) {
           case CATCH -> "Listener swallows a failure";
           case RETRY_TOPIC -> "A retry topic takes the failed record";
-          default -> "Error handler ends the failure of a record";
+          default -> "Error handler takes the failed record";
         };
     return new HazardText(
             cause + ", so the transaction commits.",
-            "What the failed attempt has sent is committed together with the offset.",
+            "The offset commits with whatever was sent before the failure, and nothing is retried.",
             "Let the exception abort the transaction, and deal with the record after that.")
         .at(failure)
         .withRelated(failure.failingCall(), "sends in the transaction");

@@ -91,7 +91,7 @@ final class LoopProblems {
     Problem problem =
         skipped(failure, "auto-commit moves past it")
             .withRelated(failure.other(), "the call that can fail")
-            .withRelated(loop.poll(), "polls on and commits");
+            .withRelated(loop.poll(), "the next poll, which commits");
     return auto.setting()
         .map(setting -> problem.withRelated(setting.site(), "turns auto-commit on"))
         .orElseGet(
@@ -106,9 +106,7 @@ final class LoopProblems {
             failure.site(), "The failure of a record is only logged, and %s.".formatted(commit))
         .withWhy(
             "The record is never read again, so an outage loses every record that fails during it.")
-        .withFix(
-            "Seek back to the record and retry it, or send it to a dead-letter topic and wait for"
-                + " that send.");
+        .withFix("Send the failed record to a dead-letter topic, and wait for that send.");
   }
 
   private static Problem handedOff(ProvenHarm handOver, ConsumerLoop loop, AutoCommit auto) {
@@ -121,7 +119,7 @@ final class LoopProblems {
                 "Set enable.auto.commit to false, and wait for the tasks of a batch before calling"
                     + " commitSync().")
             .withRelated(handOver.work(), "processes a record")
-            .withRelated(loop.poll(), "polls on and commits");
+            .withRelated(loop.poll(), "the next poll, which commits");
     return auto.setting()
         .map(setting -> problem.withRelated(setting.site(), "turns auto-commit on"))
         .orElseGet(() -> problem.withRelated(loop.consumer().creation(), "the consumer"))

@@ -30,8 +30,10 @@ record RetryAdvice(List<RetryContext> contexts) {
     return contexts.stream()
             .flatMap(context -> context.handlersInLoops().stream())
             .anyMatch(problem.site()::contains)
-        ? problem.withFix(
-            "Send the failed element to a topic from which it is retried alone, and go on with the loop. Retrying the whole record would repeat the call for the earlier elements.")
+        ? problem
+            .withoutSnippet()
+            .withFix(
+                "Send the failed element to a topic from which it is retried alone, and go on with the loop. Retrying the whole record would repeat the call for the earlier elements.")
         : problem;
   }
 

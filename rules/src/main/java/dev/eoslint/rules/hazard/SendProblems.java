@@ -204,8 +204,7 @@ public final class SendProblems {
           new HazardText(
                   Explanation.SEND + " begins a Kafka transaction that is never committed.",
                   "It waits for the commit of a database transaction that has already completed.",
-                  "Send in a transaction of its own, or write to an outbox table before the commit if the record must"
-                      + " survive a crash.")
+                  "Send in a transaction of its own. A record that must survive a crash needs an outbox table instead.")
               .at(send, send.topic())
               .withRelated(send.boundary(), "runs after the transaction");
     };

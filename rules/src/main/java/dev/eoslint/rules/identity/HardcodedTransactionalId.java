@@ -100,8 +100,7 @@ public final class HardcodedTransactionalId implements Rule {
                         : " of the consumer group"))
         .withWhy(
             IdentityText.assumption(identified)
-                + "As soon as two instances run, even during a rolling update, they fence each"
-                + " other and their open transactions abort.")
+                + "Two instances, even in a rolling update, fence each other and their transactions abort.")
         .withFix(IdentityText.perInstanceFix(identified, identities))
         .withRelated(identified.producer().creation(), "the producer");
   }

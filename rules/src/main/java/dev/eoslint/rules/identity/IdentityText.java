@@ -111,7 +111,7 @@ final class IdentityText {
       return advice + ", and the name of the service, since several services get this id.";
     } else if (identified.isSetElsewhere()) {
       Site place = identity.assignment();
-      return "%s, such as %s, where %s:%s sets the id. Leave this value as it is if anything else reads it."
+      return "%s, such as %s, where %s:%s sets the id. Leave this value as it is."
           .formatted(advice, IdSuffix.HOST_IN_JAVA, fileName(place), place.startLine());
     } else if (identity.value().hasPart(Value.OneOf.class)
         || identity.value().hasPart(Value.Unknown.class)) {

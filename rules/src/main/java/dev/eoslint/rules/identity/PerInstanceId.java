@@ -33,7 +33,7 @@ final class PerInstanceId {
             : problem;
     if (isCopiedToGroup(identified, application)) {
       return located.withFix(
-          "group.id reads this value too, so first write its present value there. "
+          "group.id reads this value too, so first copy the current value there. "
               + IdentityText.perInstanceFix(identified, identities));
     }
     IdSuffix suffix = IdSuffix.of(identified, identities);

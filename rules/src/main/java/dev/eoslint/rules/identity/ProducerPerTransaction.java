@@ -53,9 +53,7 @@ public final class ProducerPerTransaction implements Rule {
             "Each one opens new connections, waits for the transaction coordinator, and"
                 + " fences any running producer with the same id.")
         .withFix(
-            "Create the producer and call initTransactions() once, then reuse it."
-                + " Concurrent threads need a lock around each transaction, or a producer and"
-                + " id each.")
+            "Create the producer and call initTransactions() once, then reuse it. Concurrent threads need a lock around each transaction.")
         .withRelated(seen.cause(), "runs repeatedly")
         .withRelated(seen.begin(), "begins the transaction")
         .withPath(seen.path());

@@ -59,7 +59,7 @@ public final class TransactionalIdSharedInProcess implements Rule {
                 .formatted(shared.several().explanation()))
         .withFix(
             identity.prefix()
-                ? "Give each producer factory its own prefix, or use a single factory."
+                ? "Give each producer factory its own prefix."
                 : "Give each producer its own transactional.id, for example by appending the"
                     + " worker index.")
         .withRelated(shared.several().site(), shared.several().explanation())

@@ -117,7 +117,7 @@ public final class GroupIdMissing implements Rule {
             call.consumer().creation(),
             "%s() is called on a consumer without group.id.".formatted(call.method()))
         .withWhy("The call throws InvalidGroupIdException.")
-        .withFix(setGroup(call.consumer()).text(", or use assign() and store offsets yourself."))
+        .withFix(setGroup(call.consumer()).text())
         .withRelated(call.site(), "needs a group");
   }
 
@@ -133,7 +133,7 @@ public final class GroupIdMissing implements Rule {
                         setting.site(),
                         "%s is true on a consumer without group.id.".formatted(setting.spelling()))
                     .withWhy("The KafkaConsumer constructor throws InvalidConfigurationException.")
-                    .withFix(setGroup(consumer).text(", or remove " + setting.spelling() + "."))
+                    .withFix(setGroup(consumer).text())
                     .withRelated(consumer.creation(), "the consumer"));
   }
 

@@ -63,7 +63,7 @@ public final class IgnoredGuaranteeSetting implements Rule {
       new HazardText(
           "This setting has no effect.",
           "The framework does not read it here.",
-          "Move it to where the framework reads it, or remove it.");
+          "Move it to where the framework reads it.");
 
   @Override
   public List<Problem> judge(KafkaApplication application) {

@@ -126,8 +126,8 @@ record Isolation(
         .withWhy(reason)
         .withFix(
             SettingFix.set(level.owner(), level.config(), Keys.ISOLATION_LEVEL, "read_committed")
-                    .text()
-                + " To have this checked, list the topics under transactionalTopics in the settings.")
+                .text(
+                    ". If its topics are written in transactions, list them under transactionalTopics in .eoslint.yml."))
         .withRelated(consumer.creation(), "the consumer");
   }
 

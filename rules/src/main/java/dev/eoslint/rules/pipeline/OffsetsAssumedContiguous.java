@@ -88,8 +88,7 @@ public final class OffsetsAssumedContiguous implements Rule {
         : Problem.at(
                 fault.site(), "Each poll starts with a seek to the offset after the last record.")
             .withWhy(
-                "A poll that only passes markers or aborted records returns nothing, and the seek undoes it, so the consumer can stay there for good.")
-            .withFix(
-                "Seek only once, or seek to what consumer.position(partition) was after the last poll.");
+                "The seek undoes a poll that only skipped transaction markers or aborted records, so the consumer can get stuck.")
+            .withFix("Seek only once, before the poll loop.");
   }
 }

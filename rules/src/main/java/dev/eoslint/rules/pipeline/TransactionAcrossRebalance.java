@@ -40,10 +40,7 @@ public final class TransactionAcrossRebalance implements Rule {
         .withWhy(
             "A rebalance can revoke partitions whose records are in the open transaction,"
                 + " and their new owner processes them again.")
-        .withFix(
-            "Commit the transaction before each poll(), or pass subscribe() a"
-                + " ConsumerRebalanceListener that commits it in onPartitionsRevoked() and"
-                + " aborts it in onPartitionsLost().")
+        .withFix("Commit the transaction before each poll().")
         .withRelated(spanning.poll(), "polls while the transaction is open")
         .withRelated(spanning.begin(), "begins the transaction");
   }

@@ -25,8 +25,7 @@ import java.util.stream.Stream;
  */
 final class TransactionalInputs {
 
-  private static final String HARM =
-      "this consumer processes records that were rolled back, and again when they are retried.";
+  private static final String HARM = "this consumer also processes rolled-back records.";
 
   private final KafkaApplication application;
   private final Map<String, List<Action.Send>> written = new LinkedHashMap<>();

@@ -78,8 +78,7 @@ public final class AbortWithoutRewind implements Rule {
             "The consumer keeps polling after abortTransaction() without seeking back.",
             "Its position is already past the aborted records, so the next commit skips"
                 + " them and they are lost.",
-            "After the abort, call consumer.seek() for each partition with the offset of"
-                + " its first aborted record, or rethrow and stop.")
+            "After the abort, call consumer.seek() for each partition with the offset of its first aborted record.")
         .at(fault.site(), fault.explanation())
         .withRelated(fault.other(), "the next poll")
         .withPath(fault.path());

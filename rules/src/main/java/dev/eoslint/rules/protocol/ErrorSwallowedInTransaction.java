@@ -128,9 +128,7 @@ public final class ErrorSwallowedInTransaction implements Rule {
             "%s is swallowed and the transaction is still committed."
                 .formatted(caught.simpleName()))
         .withWhy("The failed record is missing from the committed output.")
-        .withFix(
-            "Rethrow so that the transaction is aborted and retried, or send the record"
-                + " to a dead-letter topic in the same transaction.")
+        .withFix("Rethrow so that the transaction is aborted, and then retry its input.")
         .withRelated(failed, "the skipped call")
         .withRelated(commit.site(), "the commit");
   }

@@ -54,9 +54,7 @@ public final class IgnoredSendOnOldClient implements Rule {
         .withWhy(
             "Before 3.2, the commit succeeds without a record that was too large or timed"
                 + " out waiting for metadata.")
-        .withFix(
-            "Upgrade to kafka-clients 3.2 or later, or call get() on every send result"
-                + " before commitTransaction().")
+        .withFix("Upgrade to kafka-clients 3.2 or later.")
         .withRelated(send.commit(), "the commit")
         .withPath(send.path())
         .withEvidence(EvidenceClass.OLD_CLIENT);

@@ -76,8 +76,7 @@ public final class TransactionCallOutOfOrder implements Rule {
         .withWhy(
             "Transactions do not nest: the call throws %s."
                 .formatted(ForbiddenCalls.exception(call.site(), application)))
-        .withFix(
-            "Keep one beginTransaction() for each commit and remove the other, or commit the open transaction first.")
+        .withFix("Keep one beginTransaction() for each commit and remove the other.")
         .withRelated(placeOf(open.begin(), open.path(), inner), "the open transaction begins")
         .withRelated(call.site(), "calls beginTransaction()")
         .withPath(call.path().subList(0, call.path().size() - inner));

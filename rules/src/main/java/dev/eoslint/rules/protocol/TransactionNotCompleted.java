@@ -158,8 +158,7 @@ public final class TransactionNotCompleted implements Rule {
         scope.ends(Outcome.LEFT_BY_THROW).stream(),
         Problem.at(scope.begin(), "A throw statement leaves this transaction open.")
             .withWhy(BLOCKS_CONSUMERS + " The next beginTransaction() fails.")
-            .withFix(
-                "Call abortTransaction() before throwing, or validate before beginTransaction().")
+            .withFix("Call abortTransaction() before throwing.")
             .withSeverity(Severity.WARNING));
   }
 

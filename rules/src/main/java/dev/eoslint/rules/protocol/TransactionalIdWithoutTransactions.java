@@ -64,9 +64,7 @@ public final class TransactionalIdWithoutTransactions implements Rule {
                 .formatted(id.value().display()))
         .withWhy("send() throws IllegalStateException.")
         .withFix(
-            ("Remove %s, or call initTransactions() once and send between"
-                    + " beginTransaction() and commitTransaction().")
-                .formatted(id.spelling()))
+            "Call initTransactions() once, and send between beginTransaction() and commitTransaction().")
         .withRelated(id.site(), "sets %s".formatted(id.spelling()))
         .withRelated(producer.creation(), "the producer")
         .withPath(send.path())

@@ -42,8 +42,7 @@ public final class TransactionalProducerSharedAcrossThreads implements Rule {
         new HazardText(
                 begins(transaction.threads()) + " begin transactions on the same producer.",
                 "A producer has one transaction at a time. The second beginTransaction() fails, and an abort after that ends the transaction of the other thread.",
-                "Hold a lock from beginTransaction() to the commit or abort, or give each"
-                    + " thread its own producer and transactional.id.")
+                "Hold a lock from beginTransaction() to the commit or abort.")
             .at(transaction.begin(), transaction.explanation())
             .withRelated(transaction.started(), role(transaction.threads()))
             .withProof(transaction.proof());

@@ -32,9 +32,7 @@ public final class TwoClusters {
           + " auto-commit off, and deduplicate downstream.";
 
   private static final String SEND =
-      "This producer uses another cluster, and no transaction spans both. Give the record an id"
-          + " that its consumers deduplicate on, or write it to the first cluster and mirror the"
-          + " topic.";
+      "This producer uses another cluster, and no transaction spans both. Give the record an id that its consumers deduplicate on.";
 
   private final Set<Site> transactions = new HashSet<>();
   private final Map<Site, Boolean> committedFirst = new HashMap<>();

@@ -103,7 +103,7 @@ public final class StreamsCommitIntervalAboveTransactionTimeout implements Rule 
             .withWhy("%s (%s).".formatted(consequence(configured), timeout.phrase()))
             .withFix(
                 SettingFix.change(interval, Math.min(DEFAULT_INTERVAL, timeout.milliseconds() / 2))
-                    .text(", or raise %s well above the interval.".formatted(PREFIXED))));
+                    .text()));
   }
 
   /** The timeout is below the interval that nobody sets. */

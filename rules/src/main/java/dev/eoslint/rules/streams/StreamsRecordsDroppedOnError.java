@@ -52,9 +52,7 @@ public final class StreamsRecordsDroppedOnError implements Rule {
                 "Exception handler %s drops records that fail%s."
                     .formatted(handler.name(), configured.inProfile()))
             .withWhy("Their offsets are still committed, so the records are lost.")
-            .withFix(
-                "%s, or remove %s so that the application stops on such a record."
-                    .formatted(remedy(handler), handler.setting().spelling()));
+            .withFix(remedy(handler) + ".");
     if (handler.code().isPresent()) {
       problem =
           problem.withRelated(

@@ -93,7 +93,7 @@ public final class DeliveryTimeoutTooSmall implements Rule {
                     .formatted(linger.phrase(), request.phrase()))
             .withFix(
                 SettingFix.change(stated.setting(), Math.max(needed, DEFAULT_DELIVERY_TIMEOUT))
-                    .text(", or lower request.timeout.ms."));
+                    .text());
     return request
         .stated()
         .map(each -> problem.withRelated(each.setting().site(), "the request timeout"))

@@ -91,9 +91,7 @@ public final class PollIntervalShorterThanTransaction implements Rule {
             .withWhy(
                 "The consumer can be removed from its group during a transaction. Its offsets"
                     + " are then rejected and the batch is redone.")
-            .withFix(
-                SettingFix.change(interval.setting(), timeout.text())
-                    .text(" or more, or lower %s.".formatted(timeout.setting().spelling())))
+            .withFix(SettingFix.change(interval.setting(), timeout.text()).text(" or more."))
             .withRelated(timeout.setting().site(), "the transaction timeout")
             .withRelated(transaction.begin(), transaction.kind().phrase()));
   }

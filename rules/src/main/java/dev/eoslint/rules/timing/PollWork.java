@@ -84,8 +84,8 @@ record PollWork(
                 .formatted(records.phrase(), interval.phrase()))
         .withFix(
             fitting > 0
-                ? consumer.set(Keys.MAX_POLL_RECORDS, fitting).text(", or shorten the wait.")
-                : "Shorten the wait, or raise max.poll.interval.ms.")
+                ? consumer.set(Keys.MAX_POLL_RECORDS, fitting).text()
+                : "Shorten the wait to well below max.poll.interval.ms.")
         .withRelated(transaction.begin(), transaction.kind().phrase())
         .withPath(longest.path());
   }

@@ -37,7 +37,7 @@ public final class TransactionOutlivesTimeout implements Rule {
       new HazardText(
           "Transactions are committed no sooner than they time out.",
           "The broker can abort a transaction before its commit.",
-          "Commit more often, or raise transaction.timeout.ms.");
+          "Commit more often.");
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
@@ -67,8 +67,7 @@ public final class TransactionOutlivesTimeout implements Rule {
             "The broker aborts the transaction after transaction.timeout.ms, and the"
                 + " commit then fails.")
         .withFix(
-            "Wait before the transaction's first send, or cap the total wait well below"
-                + " the timeout and end the transaction when it expires.")
+            "Cap the total wait well below the timeout, and end the transaction when the cap is reached.")
         .withRelated(transaction.begin(), transaction.kind().phrase())
         .withPath(wait.path());
   }
@@ -125,8 +124,8 @@ public final class TransactionOutlivesTimeout implements Rule {
                     .formatted(waiting.timeout().phrase()))
             .withFix(
                 wait.forEachRecord() && Waiting.milliseconds(wait) < waiting.timeout().number()
-                    ? "Lower max.poll.records, or shorten the wait."
-                    : "Move the wait before the transaction's first send, or shorten it.")
+                    ? "Lower max.poll.records until a transaction ends well within its timeout."
+                    : "Move the wait before the transaction's first send.")
             .withConfidence(
                 wait.length() instanceof Length.Exactly ? Confidence.HIGH : Confidence.LOW)
             .withRelated(waiting.transaction().begin(), waiting.transaction().kind().phrase())

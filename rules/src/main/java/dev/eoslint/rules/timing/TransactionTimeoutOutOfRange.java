@@ -54,10 +54,7 @@ public final class TransactionTimeoutOutOfRange implements Rule {
                         rejected.broker().isPresent() ? "broker's" : "default broker",
                         rejected.limit()))
             .withWhy("initTransactions() fails with a KafkaException, so the producer is unusable.")
-            .withFix(
-                producer
-                    .set(Keys.TRANSACTION_TIMEOUT, rejected.limit())
-                    .text(", or raise transaction.max.timeout.ms on the brokers."))
+            .withFix(producer.set(Keys.TRANSACTION_TIMEOUT, rejected.limit()).text())
             .withSeverity(rejected.broker().isPresent() ? Severity.ERROR : Severity.WARNING)
             .withRelated(producer.creation(), producer.label());
     return rejected
@@ -126,6 +123,6 @@ public final class TransactionTimeoutOutOfRange implements Rule {
     return timeout.kind() == TransactionTimeout.Kind.NOT_POSITIVE
         ? "Remove %s to use the default.".formatted(setting.spelling())
         : SettingFix.change(setting, timeout.limit())
-            .text(" or less, or raise transaction.max.timeout.ms on the brokers.");
+            .text(" or less, and keep every transaction well within that time.");
   }
 }

@@ -85,7 +85,7 @@ final class CloudStreamWording {
   static Explanation outsideTransaction(Output output) {
     return output.isPlain()
         ? Explanation.ofFix(
-                "Give input and output the same transactions: set %s, or name one manager in transaction-manager of both bindings."
+                "Give input and output the same transactions: set %s."
                     .formatted(TRANSACTIONAL_BINDER))
             .withMessage(
                 Explanation.SEND + " uses a non-transactional binding inside a Kafka transaction.")
@@ -104,12 +104,11 @@ final class CloudStreamWording {
     String key = input.kafkaKey("consumer.ack-mode");
     return mode.isManual()
         ? Explanation.ofFix(
-            "Take a Message and acknowledge its KafkaHeaders.ACKNOWLEDGMENT when the record has been processed,"
-                + " or leave the ack mode at its default.")
+            "Take a Message and acknowledge its KafkaHeaders.ACKNOWLEDGMENT when the record has been processed.")
         : Explanation.of(
             "Listener acknowledges its records, but the ack mode is %s.".formatted(mode.name()),
             "Messages carry no acknowledgment in this mode, and offsets are committed without one.",
-            "Set %s to MANUAL, or remove the acknowledgment.".formatted(key));
+            "Set %s to MANUAL.".formatted(key));
   }
 
   static Explanation reactive(boolean transactional) {
@@ -121,6 +120,6 @@ final class CloudStreamWording {
             + " the container and ends the Flux.",
         transactional
             ? "Take one record instead of a Flux."
-            : "Take one record instead of a Flux, or use ack mode MANUAL and acknowledge in order after processing.");
+            : "Take one record instead of a Flux.");
   }
 }

@@ -57,7 +57,7 @@ final class ConnectorHazards {
             ? Explanation.of(
                 "The connector drops records that fail: errors.tolerance is all, without a dead-letter topic.",
                 "Their offsets are still committed, so the records are lost.",
-                "Set errors.deadletterqueue.topic.name, or set errors.tolerance to none so that the task stops.")
+                "Set errors.deadletterqueue.topic.name, so that failed records are kept.")
             : Explanation.of(
                 "The source connector drops records that fail: errors.tolerance is all.",
                 "Sources have no dead-letter topic, so a record that cannot be converted or sent is lost.",
@@ -163,8 +163,7 @@ final class ConnectorHazards {
                 "The connector commits every %d ms, but its transactions time out after %d ms."
                     .formatted(interval.get(), timeout.get()),
                 "The broker can abort a transaction before its commit, and the task then fails.",
-                "Set %s to %d or less, or raise producer.override.transaction.timeout.ms."
-                    .formatted(INTERVAL, timeout.get() / 2))));
+                "Set %s to %d or less.".formatted(INTERVAL, timeout.get() / 2))));
   }
 
   private static Optional<Long> number(Optional<String> text) {

@@ -37,12 +37,12 @@ final class SinkTasks {
               Explanation.of(
                   "Sink task swallows the failure of a record, so the record is skipped.",
                   "Connect commits the offsets of all records that put() has accepted.",
-                  "Throw a RetriableException so that Connect delivers the records again, or give the record to the ErrantRecordReporter."),
+                  "Throw a RetriableException so that Connect delivers the records again."),
               Mistake.HANDED_OFF,
               Explanation.of(
                   "Sink task hands records to another thread, and Connect commits their offsets without waiting.",
                   "A failed write is not retried, and a crash loses every record that is still queued.",
-                  "Wait for the writes in flush() and throw if one has failed, or return only the offsets of written records from preCommit().")));
+                  "Wait for the writes in flush() and throw if one has failed.")));
 
   private final FactCollector facts;
   private final TaskSemantics semantics = new TaskSemantics();

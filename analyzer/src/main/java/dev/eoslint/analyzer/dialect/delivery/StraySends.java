@@ -73,7 +73,10 @@ record StraySends(Trace trace, Producers producers) {
   private static DeliveryHazard stray(TracedStep send, StraySend.Reason reason, Site boundary) {
     Mistake mistake =
         switch (reason) {
-          case NESTED_TRANSACTION -> Mistake.NESTED_TRANSACTION;
+          case NESTED_TRANSACTION ->
+              isNestedInHelper(send)
+                  ? Mistake.NESTED_TRANSACTION_IN_HELPER
+                  : Mistake.NESTED_TRANSACTION;
           case PLAIN_PRODUCER -> Mistake.PLAIN_PRODUCER;
           case OTHER_THREAD, OTHER_FACTORY -> Mistake.OTHER_THREAD;
           case AFTER_COMPLETION -> Mistake.AFTER_COMPLETION;
@@ -85,6 +88,11 @@ record StraySends(Trace trace, Producers producers) {
         boundary,
         send.frame().path(),
         Producers.explain(send, mistake));
+  }
+
+  private static boolean isNestedInHelper(TracedStep send) {
+    List<ScopeFact> open = send.transactions().kafka();
+    return open.get(open.size() - 1).path().size() > open.get(0).path().size();
   }
 
   /**

@@ -205,8 +205,7 @@ final class ClientSemantics implements ThirdPartySemantics {
                         severalThreads.getOrDefault(entry, entry.declaration().nameSite()),
                         Optional.of(producer.creation()),
                         frame.path(),
-                        Explanation.ofFix(
-                            "Call the client under a lock, or remove transactionalId if each call sends a single record."))));
+                        Explanation.ofFix("Call the client under a lock."))));
   }
 
   private static boolean isLocked(Invocation call) {
@@ -229,6 +228,6 @@ final class ClientSemantics implements ThirdPartySemantics {
                             Explanation.SEND
                                 + " uses a producer with a transactional.id, but no transaction is begun.",
                             "Micronaut begins transactions only if @KafkaClient has a transactionalId, so the send throws.",
-                            "Move the id to the transactionalId of @KafkaClient and call the client under a lock, or remove the id."))));
+                            "Move the id to the transactionalId of @KafkaClient and call the client under a lock."))));
   }
 }

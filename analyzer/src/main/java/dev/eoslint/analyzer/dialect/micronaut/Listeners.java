@@ -158,6 +158,6 @@ record Listeners(
         Explanation.of(
             "Listener never commits its offsets: the offset strategy is DISABLED.",
             "After a restart or rebalance, it processes all records again or skips to the end of the topic.",
-            "Take an Acknowledgement parameter and call ack() when the record has been processed, or use OffsetStrategy.SYNC."));
+            "Take an Acknowledgement parameter and call ack() when the record has been processed."));
   }
 }

@@ -226,7 +226,7 @@ final class Replies {
             "Micronaut uses it only with the offset strategy SEND_TO_TRANSACTION.",
             true,
             Optional.of(
-                "Set offsetStrategy = OffsetStrategy.SEND_TO_TRANSACTION and max.poll.records=1, or remove the id."));
+                "Set offsetStrategy = OffsetStrategy.SEND_TO_TRANSACTION and max.poll.records=1."));
     producer.configure(
         producer.configs().stream().map(config -> config.withIgnored(List.of(ignored))).toList());
   }

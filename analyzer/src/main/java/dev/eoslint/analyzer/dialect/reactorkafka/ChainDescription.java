@@ -34,7 +34,7 @@ record ChainDescription(Reception reception, List<TracedStep> work) {
       Explanation.of(
           "Records are processed concurrently and acknowledged out of order.",
           "A later record commits past an unfinished one, which a failure or a crash then loses.",
-          "Use concatMap(), per partition after groupBy() if needed. Or set maxDeferredCommits() on the ReceiverOptions and acknowledge every record.");
+          "Use concatMap(), per partition after groupBy() if needed.");
 
   ReactiveChain chain() {
     return new ReactiveChain(

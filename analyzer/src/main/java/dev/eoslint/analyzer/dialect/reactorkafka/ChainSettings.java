@@ -137,6 +137,6 @@ record ChainSettings(Reception reception, JavaProject project, List<TracedStep> 
                         Explanation.SEND
                             + " can fail unnoticed: stopOnError is false, and nothing reads the result's exception.",
                         "The input record is acknowledged although its output is lost.",
-                        "Remove stopOnError(false), or acknowledge only the results that have no exception().")));
+                        "Remove stopOnError(false).")));
   }
 }

@@ -137,7 +137,7 @@ final class SenderTransactions implements ThirdPartySemantics, PublisherSource {
                                     Optional.of(producer.creation()),
                                     frame.path(),
                                     Explanation.ofFix(
-                                        "Pass the records of all callers through one sink to a single sendTransactionally(), or use a pool of senders with their own transactional.id.")))));
+                                        "Pass the records of all callers through one sink to a single sendTransactionally().")))));
   }
 
   /**

@@ -12,6 +12,7 @@ import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
+import dev.eoslint.analyzer.model.DeliveryHazard.UnnamedManager;
 import dev.eoslint.analyzer.source.Deferred;
 import dev.eoslint.analyzer.symbols.JavaProject;
 import java.util.HashSet;
@@ -59,6 +60,17 @@ final class KafkaManagers {
     return name.isEmpty()
         ? byDefault.get()
         : name.get().text().map(this::named).orElse(Manager.UNKNOWN);
+  }
+
+  /** Describes the managers among which an annotation without a name cannot choose. */
+  UnnamedManager.Tie tie(boolean followed) {
+    return new UnnamedManager.Tie(
+        module.unit().main().root(),
+        declared().stream()
+            .filter(bean -> kindOf(bean) == Manager.DATABASE)
+            .map(SpringBeans.Bean::site)
+            .findFirst(),
+        followed);
   }
 
   /** Returns whether the database would have a manager if Kafka had none. */

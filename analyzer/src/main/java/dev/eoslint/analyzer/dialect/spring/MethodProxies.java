@@ -147,7 +147,11 @@ final class MethodProxies implements FrameworkModel {
       case DATABASE_AROUND_KAFKA -> nested(database, kafkaTransaction(annotation, frame, false));
       case UNKNOWN -> Optional.of(boundary(TransactionBoundary.Kind.UNKNOWN, annotation, frame));
       case AMBIGUOUS -> {
-        facts.addHazard(new DeliveryHazard.UnnamedManager(annotation.site(), Optional.empty()));
+        facts.addHazard(
+            new DeliveryHazard.UnnamedManager(
+                annotation.site(),
+                Optional.empty(),
+                Optional.of(managers.tie(/* followed= */ true))));
         yield Optional.of(boundary(TransactionBoundary.Kind.UNKNOWN, annotation, frame));
       }
     };

@@ -42,6 +42,7 @@ final class SpringApplication implements DialectSession {
   private final ModuleContext module;
   private final SpringBeans beans;
   private final Databases databases;
+  private final KafkaManagers managers;
   private final EventSemantics events;
   private final ProducerFactories producers;
   private final AutoConfiguration boot;
@@ -55,6 +56,7 @@ final class SpringApplication implements DialectSession {
   SpringApplication(ModuleContext module) {
     this.module = module;
     this.beans = new SpringBeans(module);
+    this.managers = new KafkaManagers(beans, module);
     this.databases = new Databases(beans, module.facts());
     this.producers = new ProducerFactories(module.facts());
     this.boot = new AutoConfiguration(beans, module.configurations(), producers, module.facts());
@@ -95,11 +97,7 @@ final class SpringApplication implements DialectSession {
         new Coexistence(beans, module),
         new SpringFrameworkModel(
             beans, boot.beanFactory(), new BoundSettings(beans, module.configurations())),
-        new MethodProxies(
-            new KafkaManagers(beans, module),
-            databases,
-            new Transactionals(module),
-            module.facts()));
+        new MethodProxies(managers, databases, new Transactionals(module), module.facts()));
   }
 
   @Override
@@ -164,6 +162,7 @@ final class SpringApplication implements DialectSession {
     producers.all().forEach(ignored::addTo);
     listeners.consumers().forEach(ignored::addTo);
     requirements.finish(isFollowed);
+    new AmbiguousTransactionals(module, beans, managers).report();
     beans.xml().gaps().forEach(module.facts()::addGap);
     new PostProcessors(beans).addGaps(module.facts().flows().all());
     new KafkaStarter(module, beans).check(boot);

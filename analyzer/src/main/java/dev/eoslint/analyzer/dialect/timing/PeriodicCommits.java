@@ -186,7 +186,6 @@ final class PeriodicCommits implements CallObserver {
             "A timer commits every %s ms, but the transactions time out after %s ms."
                 .formatted(period.milliseconds(), timeout),
             "The broker aborts a transaction before its commit, and the records in it are lost.",
-            "Commit every %s ms or more often, or raise transaction.timeout.ms."
-                .formatted(timeout / 2)));
+            "Commit every %s ms or more often.".formatted(timeout / 2)));
   }
 }

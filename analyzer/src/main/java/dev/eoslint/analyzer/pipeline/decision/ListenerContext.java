@@ -44,15 +44,15 @@ record ListenerContext(FlowCode code, Search search, Delivery delivery) {
           "Call join() on the returned future, and let its exception reach the container.");
   private static final Explanation UNCHECKED_TASK =
       Explanation.of(
-          "Listener waits for another thread, but does not learn whether it has succeeded.",
+          "Listener waits for another thread, but does not check whether its task succeeded.",
           "The wait can end normally although the task has not succeeded, so the record is committed.",
-          "Process the record on the listener thread, or call get() on the future of each task and let its exception reach the container.");
+          "Call get() on the future of each task, and let its exception reach the container.");
 
   private static final Explanation COMMITTED_BEFORE_NACK =
       Explanation.of(
           "Listener calls nack() for a record whose output is committed.",
           "A nack() does not roll the transaction back, so the output is written again when the record returns.",
-          "Throw an exception instead, or send only after the steps that can lead to nack().");
+          "Throw an exception instead.");
 
   ProvenHarm addTo(ProvenHarm harm, Violation violation, Optional<SuspectCandidate> suspect) {
     Optional<Event> acknowledgment =

@@ -102,7 +102,7 @@ public record HazardGrounds(List<DeliveryHazard> all) {
         && flow.origin().declaration().contains(site)) {
       return Grounds.broken(Harm.DUPLICATE, site, "The framework consumes this retry topic too.");
     } else if (hazard instanceof DeliveryHazard.UnnamedManager unnamed
-        && unnamed.write().isEmpty()
+        && unnamed.tie().filter(DeliveryHazard.UnnamedManager.Tie::followed).isPresent()
         && code.methods().stream()
             .anyMatch(method -> method.owner().declaration().site().contains(site))) {
       return neverWorks(

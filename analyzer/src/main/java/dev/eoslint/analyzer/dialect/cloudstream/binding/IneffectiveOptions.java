@@ -78,7 +78,7 @@ public final class IneffectiveOptions {
                       enabled,
                       "failed records do not reach the dead-letter topic",
                       "The function in error-handler-definition replaces the binder's own handler.",
-                      "Remove error-handler-definition, or remove enable-dlq and let that function keep the record."));
+                      "Remove error-handler-definition."));
     }
     if (BindingView.is(view.common("consumer.batch-mode"), "true") && binders.isBefore(4, 0, 0)) {
       deadLetters(view)
@@ -88,7 +88,7 @@ public final class IneffectiveOptions {
                       enabled,
                       "the binding reads in batches",
                       "The binder sends a failed batch to the dead-letter topic only since 4.0.2.",
-                      "Upgrade the binder, or remove enable-dlq and give the container an error handler with a DeadLetterPublishingRecoverer."));
+                      "Upgrade the binder to 4.0.2 or later."));
     }
     if (view.transactionIdPrefix().isPresent() && binders.isBefore(4, 2, 1)) {
       view.application().under(view.commonKey("consumer.retryable-exceptions")).stream()
@@ -116,7 +116,7 @@ public final class IneffectiveOptions {
                     enabled,
                     "the function is reactive",
                     "The binder's retries and dead-letter topic apply only to imperative functions.",
-                    "Take one record instead of a Flux, or remove enable-dlq and send failed records on in an onErrorResume() for each record."));
+                    "Take one record instead of a Flux."));
   }
 
   /** Reports the message binder's transactions in an application that has only topologies. */

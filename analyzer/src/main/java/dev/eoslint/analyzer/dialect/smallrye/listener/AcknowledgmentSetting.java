@@ -74,7 +74,7 @@ record AcknowledgmentSetting(ListenerRun run) {
       return "Remove @Acknowledgment, so that a record is acknowledged when the method returns.";
     }
     return run.signature().mediator().outputs().isEmpty()
-        ? "Return message.ack() when the record has been processed, or take the payload instead of the Message."
+        ? "Return message.ack() when the record has been processed."
         : "Return message.withPayload(result), which passes the acknowledgment on.";
   }
 

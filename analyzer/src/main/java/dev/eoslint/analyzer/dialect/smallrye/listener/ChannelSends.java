@@ -60,8 +60,7 @@ public record ChannelSends(FactCollector facts) {
                 new DeliveryHazard.SendWithoutTransaction(
                     send.site(),
                     id.site(),
-                    "Inject KafkaTransactions and send in withTransaction(), or remove %s."
-                        .formatted(id.spelling()),
+                    "Inject KafkaTransactions and send in withTransaction().",
                     send.path(),
                     Explanation.NONE
                         .withMessage(

@@ -50,11 +50,8 @@ public final class SmallRyeWording {
             Explanation.of(
                 "Record is acknowledged while the database transaction is still open.",
                 "If the database commit fails, the offset is committed anyway.",
-                "Take the payload instead of the Message, or call ack() after the transactional"
-                    + " method has returned."))
-        .withFix(
-            Mistake.HANDED_OFF,
-            "Return the Uni or CompletionStage that processes the record, or process it in a @Blocking listener.")
+                "Take the payload instead of the Message."))
+        .withFix(Mistake.HANDED_OFF, "Return the Uni or CompletionStage that processes the record.")
         .withFix(
             Mistake.ACKNOWLEDGED_OUT_OF_ORDER,
             "Set " + channel.assignment(CommitStrategy.KEY, "throttled"));

@@ -73,7 +73,11 @@ public final class Deliveries {
   public LibrarySemantics semantics() {
     return new CompositeSemantics(
         List.of(
-            settings, setters, new ErrorHandlerSemantics(), new TransactionQueries(beans), flows));
+            settings,
+            setters,
+            new ErrorHandlerSemantics(),
+            new TransactionQueries(beans, facts),
+            flows));
   }
 
   /**
@@ -95,7 +99,7 @@ public final class Deliveries {
             ProxyAnnotations.async(container.method()).map(MergedAnnotation::site),
             handlers.described(),
             container.batchElement(),
-            failures.wording());
+            failures.adviceFor(container).wording(handlers));
     Optional<Handling.Recoverer> recoverer =
         handlers
             .object()

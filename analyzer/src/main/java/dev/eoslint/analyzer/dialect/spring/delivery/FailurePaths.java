@@ -5,7 +5,6 @@ import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.facts.Delivery;
 import dev.eoslint.analyzer.facts.FlowFact;
 import dev.eoslint.analyzer.facts.Handling;
-import dev.eoslint.analyzer.facts.Wording;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.model.Claim;
 import dev.eoslint.analyzer.model.Explanation;
@@ -33,8 +32,8 @@ record FailurePaths(Optional<KafkaVersion> version) {
     return version.filter(known -> known.compareTo(new KafkaVersion(2, 5, 8)) < 0).isEmpty();
   }
 
-  Wording wording() {
-    return isBefore(2, 8) ? SpringWording.OLD_LISTENER : SpringWording.LISTENER;
+  RecoveryAdvice adviceFor(ListenerContainer container) {
+    return new RecoveryAdvice(version, container.transactional(), container.configuredByBoot());
   }
 
   private boolean isBefore(int major, int minor) {
@@ -101,7 +100,7 @@ record FailurePaths(Optional<KafkaVersion> version) {
     boolean skips =
         isBefore(2, 5) || (factory.isPresent() && !(container.batches() && isBefore(2, 8)));
     if (skips && container.plainInSources()) {
-      Explanation words = SpringWording.defaultHandler(!isBefore(2, 5), isBefore(2, 8));
+      Explanation words = SpringWording.defaultHandler(!isBefore(2, 5), adviceFor(container));
       handling.dropsByDefault(
           factory.orElse(container.annotation().site()),
           container.complete()

@@ -26,12 +26,17 @@ import java.util.Optional;
  * DefaultAfterRollbackProcessor.process}.
  */
 final class TransactionalDefaults {
-  private static final String PROCESSOR =
-      "new DefaultAfterRollbackProcessor<>(new DeadLetterPublishingRecoverer(template), new"
-          + " FixedBackOff(5_000, 12), template, true)";
+
   private static final String STOP_SETTER = "setStopContainerWhenFenced";
   private static final String STOP = "getContainerProperties()." + STOP_SETTER + "(true)";
   private static final String RESTART = ", and restart the service when its container stops.";
+  private static final String CUSTOMIZER =
+      """
+      @Bean
+      ContainerCustomizer<Object, Object, ConcurrentMessageListenerContainer<Object, Object>>
+          stopWhenFenced() {
+        return container -> container.getContainerProperties().setStopContainerWhenFenced(true);
+      }""";
 
   private record Found(
       Behavior behavior, Site site, ListenerContainer container, FlowFact flow, Trace trace) {}
@@ -112,8 +117,7 @@ final class TransactionalDefaults {
                 each.behavior(),
                 each.container().annotation().site(),
                 each.container().complete(),
-                explanation(
-                    each.behavior(), each.site().equals(each.container().annotation().site()))));
+                explanation(each)));
         assumption(each.behavior())
             .ifPresent(
                 text ->
@@ -138,10 +142,19 @@ final class TransactionalDefaults {
         && !(container.complete() && customizers.onlyIgnoredOnesCall(STOP_SETTER));
   }
 
-  private String stopOnBootsFactory() {
+  private Explanation stopWhenFenced(Found each) {
+    if (!each.site().equals(each.container().annotation().site())) {
+      return Explanation.ofFix("Call " + STOP + " on the factory" + RESTART);
+    }
     return customizers.areSupported()
-        ? "Declare a bean of type " + ContainerCustomizers.TYPE + " that calls " + STOP
-        : "In a BeanPostProcessor, call " + STOP + " on Boot's container factory";
+        ? Explanation.ofFix(
+                "Declare a bean of type "
+                    + ContainerCustomizers.TYPE
+                    + " that sets stopContainerWhenFenced"
+                    + RESTART)
+            .withCode(CUSTOMIZER)
+        : Explanation.ofFix(
+            "In a BeanPostProcessor, call " + STOP + " on Boot's container factory" + RESTART);
   }
 
   /** Every verdict already assumes that no failure outlasts the retries. */
@@ -157,28 +170,27 @@ final class TransactionalDefaults {
     };
   }
 
-  private Explanation explanation(Behavior behavior, boolean bootsFactory) {
-    return switch (behavior) {
+  private Explanation explanation(Found each) {
+    RecoveryAdvice advice = failures.adviceFor(each.container());
+    return switch (each.behavior()) {
       case DROPS_AFTER_RETRIES ->
-          Explanation.of(
-              "Transactional container drops a failed record after 10 attempts without a pause.",
-              "Even a short outage of a database or service loses every record that is read during it.",
-              (bootsFactory
-                      ? "Declare a bean of type AfterRollbackProcessor<Object, Object>: %s."
-                      : "Call setAfterRollbackProcessor(%s) on the factory.")
-                  .formatted(PROCESSOR));
+          advice
+              .addHandler()
+              .withMessage(
+                  "Transactional container drops a failed record after 10 attempts without a pause.")
+              .withWhy(
+                  "Even a short outage of a database or service loses every record that is read during it.");
       case SKIPS_FENCED_RECORDS ->
-          Explanation.of(
-              "Container skips the records of a fenced transaction: stopContainerWhenFenced is false.",
-              "After a transaction timeout, it logs the error and goes on without seeking back, so the records are lost.",
-              bootsFactory
-                  ? stopOnBootsFactory() + RESTART
-                  : "Call " + STOP + " on the factory" + RESTART);
+          stopWhenFenced(each)
+              .withMessage(
+                  "Container skips the records of a fenced transaction: stopContainerWhenFenced is false.")
+              .withWhy(
+                  "After a transaction timeout, it logs the error and goes on without seeking back, so the records are lost.");
       case LEAVES_RECOVERED_OFFSET ->
           Explanation.of(
               "The offset of a recovered record is not committed: commitRecovered is false.",
               "After a restart or rebalance before the next commit, the record is retried and dead-lettered again.",
-              "Pass the transactional template and true: new DefaultAfterRollbackProcessor<>(recoverer, backOff, template, true).");
+              advice.commitRecovered());
     };
   }
 }

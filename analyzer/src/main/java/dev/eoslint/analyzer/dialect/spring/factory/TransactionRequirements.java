@@ -22,7 +22,6 @@ import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
-import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Copies;
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.Explanation;
@@ -71,6 +70,13 @@ public final class TransactionRequirements implements CallObserver {
 
   private record Use(
       ClientFact factory, Site site, Frame frame, String operation, boolean wrapped) {}
+
+  /**
+   * A listener or entry point that opens no transaction.
+   *
+   * @param containerFix for a listener, how its container gets a transaction manager
+   */
+  private record Caller(Site site, Optional<String> containerFix) {}
 
   public TransactionRequirements(
       ModuleContext module, SpringBeans beans, ProducerFactories factories) {
@@ -292,7 +298,7 @@ public final class TransactionRequirements implements CallObserver {
   }
 
   private Optional<DeliveryHazard> withoutTransaction(Use send) {
-    List<CallStep> path = send.frame().path();
+
     Optional<String> doubt =
         doubts
             .aboutTemplate(send.frame())
@@ -301,7 +307,22 @@ public final class TransactionRequirements implements CallObserver {
                 () ->
                     Optional.of("This assumes that the conditions of the producer factory hold.")
                         .filter(any -> isConditional(send.factory())));
-    boolean unreadSettings = !module.configurations().springEnvironment().complete();
+    return callerOf(send)
+        .map(
+            caller -> {
+              Explanation advice = adviceAt(send);
+              return new DeliveryHazard.SendWithoutTransaction(
+                  send.site(),
+                  caller.site(),
+                  advice.fix().orElseThrow(),
+                  send.frame().path(),
+                  advice,
+                  doubt,
+                  !module.configurations().springEnvironment().complete());
+            });
+  }
+
+  private Optional<Caller> callerOf(Use send) {
     Optional<PipelineFact> listener = module.facts().processing(send.frame());
     if (listener.isPresent()) {
       ContainerFacts containers = module.facts().containers();
@@ -314,30 +335,50 @@ public final class TransactionRequirements implements CallObserver {
                       && container.creation().filter(containers::isManaged).isEmpty())
           .map(
               container ->
-                  new DeliveryHazard.SendWithoutTransaction(
-                      send.site(),
+                  new Caller(
                       container.maker().orElse(listener.get().entry()),
-                      container.fix() + ".",
-                      path,
-                      Explanation.NONE,
-                      doubt,
-                      unreadSettings));
+                      Optional.of(container.fix())));
     }
     return send.frame().entered().stream()
         .limit(1)
         .flatMap(TransactionRequirements::entriesOf)
         .findFirst()
-        .map(
-            entry ->
-                new DeliveryHazard.SendWithoutTransaction(
-                    send.site(),
-                    entry,
-                    "Send inside executeInTransaction(), or in a @Transactional method that is"
-                        + " called through its proxy.",
-                    path,
-                    Explanation.NONE,
-                    doubt,
-                    unreadSettings));
+        .map(entry -> new Caller(entry, Optional.empty()));
+  }
+
+  /**
+   * Returns one fix for all callers of a send. {@code executeInTransaction} alone would take the
+   * send out of the transactions that its other callers have.
+   */
+  private Explanation adviceAt(Use send) {
+    List<Use> uses = sends.stream().filter(use -> use.site().equals(send.site())).toList();
+    List<Caller> callers =
+        uses.stream().filter(this::isRejected).flatMap(use -> callerOf(use).stream()).toList();
+    Optional<String> containerFix =
+        callers.stream().flatMap(caller -> caller.containerFix().stream()).findFirst();
+    if (callers.stream().allMatch(caller -> caller.containerFix().isPresent())) {
+      return Explanation.ofFix(containerFix.orElseThrow() + ".");
+    }
+    boolean shared =
+        containerFix.isPresent()
+            || uses.stream().anyMatch(use -> !Transactions.around(use.frame()).isNone());
+    String forEntry =
+        shared
+            ? "Send inside executeInTransaction() only if the template's inTransaction() is false: other callers of this send already have a transaction."
+            : "Send inside executeInTransaction().";
+    Explanation advice =
+        Explanation.ofFix(
+            containerFix
+                .map(
+                    fix ->
+                        fix
+                            + ". For other callers, send inside executeInTransaction() if inTransaction() is false.")
+                .orElse(forEntry));
+    return send.frame()
+        .method()
+        .flatMap(method -> SendCode.at(send.site(), method))
+        .map(code -> advice.withCode(shared ? code.inAnyTransaction() : code.inOwnTransaction()))
+        .orElse(advice);
   }
 
   /** Returns what shows that Spring itself calls {@code method}. */

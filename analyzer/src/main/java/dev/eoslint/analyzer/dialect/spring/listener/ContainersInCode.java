@@ -91,9 +91,7 @@ public final class ContainersInCode implements LibrarySemantics {
       SpringBeans beans,
       AutoConfiguration boot,
       ProducerFactories producers) {
-    this.factories =
-        new ListenerContainers(
-            beans, boot, new ContainerCustomizers(module), module.configurations(), module.facts());
+    this.factories = new ListenerContainers(beans, boot, new ContainerCustomizers(module), module);
     this.facts = module.facts();
     this.producers = producers;
     this.consumers = new ListenerConsumers(module, boot);

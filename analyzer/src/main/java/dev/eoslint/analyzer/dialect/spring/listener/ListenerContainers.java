@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.spring.listener;
 
 import dev.eoslint.analyzer.dialect.inject.Execution;
+import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.dialect.spring.bean.BeanType;
 import dev.eoslint.analyzer.dialect.spring.bean.ContainerCustomizers;
 import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotations;
@@ -12,11 +13,10 @@ import dev.eoslint.analyzer.dialect.spring.boot.BootSettings;
 import dev.eoslint.analyzer.dialect.spring.factory.AutoConfiguration;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
-import dev.eoslint.analyzer.environment.Configurations;
 import dev.eoslint.analyzer.facts.ContainerFact;
-import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.TreeWalk;
+import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.IgnoredSetting;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -35,8 +35,7 @@ record ListenerContainers(
     SpringBeans beans,
     AutoConfiguration boot,
     ContainerCustomizers customizers,
-    Configurations configurations,
-    FactCollector facts) {
+    ModuleContext module) {
 
   private static final String DEFAULT_FACTORY = "kafkaListenerContainerFactory";
   private static final String SHARE_FACTORY = "ShareKafkaListenerContainerFactory";
@@ -104,7 +103,7 @@ record ListenerContainers(
             && isUntouched(factory, at)
             && (!configured || bootFindsNoManager());
     boolean unmanaged =
-        plainInSources && (!configured || configurations.springEnvironment().complete());
+        plainInSources && (!configured || module.configurations().springEnvironment().complete());
     return new Container(
         factory,
         name,
@@ -118,7 +117,8 @@ record ListenerContainers(
             .orElseGet(
                 () ->
                     configured
-                        && BootSettings.listensInBatches(configurations.springEnvironment())),
+                        && BootSettings.listensInBatches(
+                            module.configurations().springEnvironment())),
         at.state()
             .object(factory, LibraryObject.class)
             .filter(known -> unmanaged)
@@ -196,7 +196,8 @@ record ListenerContainers(
         .text("containerFactory", at.state(), at.frame(), at.engine())
         .flatMap(
             text ->
-                configurations
+                module
+                    .configurations()
                     .springEnvironment()
                     .resolve(text, listener.annotation().site())
                     .text())
@@ -224,7 +225,7 @@ record ListenerContainers(
   /** Returns whether only the profiles of other applications in the module set Boot's prefix. */
   private boolean isManagerOfSibling(TypeSymbol listener) {
 
-    return configurations.springEnvironment().views().stream()
+    return module.configurations().springEnvironment().views().stream()
         .filter(BootSettings::hasManager)
         .noneMatch(view -> beans.applications().mayRun(listener, view.profile()));
   }
@@ -241,13 +242,22 @@ record ListenerContainers(
                             && bean.type().name().startsWith("org.springframework.transaction."));
   }
 
-  private static String managerFix(boolean configuredByBoot) {
+  private String managerFix(boolean configuredByBoot) {
+    String setter =
+        module
+            .dependencies()
+            .version("org.springframework.kafka:spring-kafka")
+            .map(
+                version ->
+                    version.isMinorOrLater(KafkaVersion.of(3, 2))
+                        ? "setKafkaAwareTransactionManager()"
+                        : "setTransactionManager()")
+            .orElse(
+                "setKafkaAwareTransactionManager() (setTransactionManager() before Spring Kafka 3.2)");
     return configuredByBoot
         ? "Declare a bean of exactly KafkaTransactionManager<Object, Object>, which Spring Boot"
             + " gives to its containers"
-        : "Pass a KafkaTransactionManager to the container properties with"
-            + " setKafkaAwareTransactionManager() (setTransactionManager() before Spring Kafka"
-            + " 3.2)";
+        : "Pass a KafkaTransactionManager to the container properties with " + setter;
   }
 
   private List<IgnoredSetting> bypassedSettings(Execution at) {
@@ -256,7 +266,7 @@ record ListenerContainers(
     }
     return SpringBeans.unique(beans.candidates(BeanType.raw(SpringTypes.CONSUMER_FACTORY)))
         .flatMap(bean -> boot.beanFactory().create(bean, at).onlyObject())
-        .flatMap(facts::client)
+        .flatMap(module.facts()::client)
         .stream()
         .flatMap(factory -> factory.configs().get(0).settings().stream())
         .map(

@@ -57,13 +57,7 @@ public final class SpringListeners {
     this.producers = producers;
     this.facts = module.facts();
     this.containersAmong =
-        visible ->
-            new ListenerContainers(
-                visible,
-                boot,
-                new ContainerCustomizers(module),
-                module.configurations(),
-                module.facts());
+        visible -> new ListenerContainers(visible, boot, new ContainerCustomizers(module), module);
     this.consumers = new ListenerConsumers(module, boot);
   }
 

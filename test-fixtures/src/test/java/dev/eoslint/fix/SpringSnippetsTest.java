@@ -1,0 +1,255 @@
+package dev.eoslint.fix;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.eoslint.analyzer.rule.Finding;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Pasting the code of a fix for Spring's wiring makes the build green in one round. */
+final class SpringSnippetsTest {
+  private static final String OUTSIDE = "send-outside-transaction";
+  private static final String MISMATCH = "transaction-manager-mismatch";
+  private static final String SWALLOWED = "error-swallowed-in-transaction";
+  private static final String SKIPPED = "failure-skipped-then-committed";
+  private static final String PREFIX =
+      "spring.kafka.producer.transaction-id-prefix=relay-${HOSTNAME}-";
+  private static final String SEND = "kafka.send(topic, id)";
+  private static final String JOB =
+      "@Scheduled(fixedRate = 1) public void tick() { publish(\"out\", \"tick\"); }\n";
+  private static final String LISTENER =
+      "@KafkaListener(topics = \"in\") public void on(String id) { publish(\"out\", id); }\n";
+  private static final String CATCH =
+      "try { " + SEND + ".get(); } catch (Exception e) { /* ignored */ }";
+  private static final String FACTORY =
+      """
+      @Bean ConcurrentKafkaListenerContainerFactory<String, String> kafkaListenerContainerFactory(
+          ConsumerFactory<String, String> consumers, KafkaTransactionManager<?, ?> manager, KafkaTemplate<?, ?> template) {
+        var factory = new ConcurrentKafkaListenerContainerFactory<String, String>();
+        factory.setConsumerFactory(consumers);
+        /* setters */
+        return factory;
+      }
+      """;
+  private static final String SET_MANAGER =
+      "factory.getContainerProperties().setKafkaAwareTransactionManager(manager);";
+  private static final String CODE =
+      """
+      import javax.sql.DataSource;
+      import org.springframework.beans.factory.annotation.Autowired;
+      import org.springframework.context.annotation.*;
+      import org.springframework.jdbc.core.*;
+      import org.springframework.jdbc.datasource.*;
+      import org.springframework.kafka.annotation.KafkaListener;
+      import org.springframework.kafka.config.*;
+      import org.springframework.kafka.core.*;
+      import org.springframework.kafka.listener.*;
+      import org.springframework.kafka.transaction.*;
+      import org.springframework.scheduling.annotation.Scheduled;
+      import org.springframework.transaction.annotation.Transactional;
+      import org.springframework.util.backoff.FixedBackOff;
+      /* imports */
+      @org.springframework.stereotype.Service class Relay {
+        @Autowired KafkaTemplate<String, String> kafka;
+        %s
+        void publish(String topic, String id) {
+          %s
+        }
+      }
+      @Configuration class Wiring {
+        /* beans */
+      }
+      """;
+
+  private FixProject project;
+
+  @BeforeEach
+  void createProject(@TempDir Path root) {
+    project = new FixProject(root);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, ';'", "false, '.join();'", "true, ';'", "true, '.join();'"})
+  void sendGetsTransactionForEveryCaller(boolean shared, String ending) throws IOException {
+    write(JOB + (shared ? LISTENER : ""), SEND + ending);
+    String code = codeOf(OUTSIDE);
+    assertThat(code.contains("kafka.inTransaction()")).isEqualTo(shared);
+
+    replace(ending.equals(";") ? SEND + ending : SEND, code);
+
+    assertThat(project.failing()).isEmpty();
+  }
+
+  @Test
+  void oneFixCoversJobAndContainerWithoutManager() throws IOException {
+    write(JOB + LISTENER, SEND + ".join();");
+    insert("beans", FACTORY);
+    assertThat(only(OUTSIDE).fix()).contains("setKafkaAwareTransactionManager()");
+
+    replace(SEND, codeOf(OUTSIDE));
+    insert("setters", SET_MANAGER);
+
+    assertThat(project.failing()).isEmpty();
+  }
+
+  @Test
+  void guardedSendAlsoServesAnotherThread() throws IOException {
+    write(
+        JOB
+            + LISTENER
+            + "@Scheduled(fixedRate = 1) public void later() { new Thread(() -> publish(\"out\", \"late\")).start(); }",
+        SEND + ".join();");
+
+    replace(SEND, codeOf(OUTSIDE));
+
+    assertThat(project.failing()).isEmpty();
+  }
+
+  @Test
+  void guardedSendJoinsDatabaseTransaction() throws IOException {
+    write(
+        JOB
+            + "@Autowired JdbcTemplate jdbc; @Transactional(\"transactionManager\") public void close(String id) {\njdbc.update(\"DELETE FROM loans WHERE id = ?\", id);\npublish(\"out\", id); }",
+        SEND + ".join();");
+    String order = only("dual-write").message();
+
+    replace(SEND, codeOf(OUTSIDE));
+
+    assertThat(only("dual-write").message()).isEqualTo(order);
+  }
+
+  @Test
+  void sharedHelperKeepsItsOwnTransactionForOtherCallers() throws IOException {
+    write(JOB + LISTENER, "kafka.executeInTransaction(ops -> ops.send(topic, id));");
+
+    assertThat(only("foreign-producer-in-transaction").fix()).contains("inTransaction() is true");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"@Transactional ", "@Transactional(\"transactionManager\") "})
+  void onlyPrimaryManagerCuresAnnotationsFarFromKafka(String nearKafka) throws IOException {
+    write(nearKafka + LISTENER, SEND + ";");
+    insert("imports", "import jakarta.persistence.*; import org.springframework.orm.jpa.*;");
+    project.write(
+        "src/main/java/Members.java",
+        """
+        import org.springframework.transaction.annotation.Transactional;
+        @org.springframework.stereotype.Service class Members {
+          jakarta.persistence.EntityManager entities;
+          @Transactional public void add(Object member) { entities.persist(member); }
+          @Transactional public void drop(Object member) { entities.remove(member); }
+        }
+        """);
+    assertThat(project.failing()).containsExactly(MISMATCH);
+
+    insert("beans", codeOf(MISMATCH));
+
+    assertThat(project.failing()).isEmpty();
+  }
+
+  @Test
+  void jdbcGetsItsOwnKindOfManager() throws IOException {
+    write(
+        "@Autowired JdbcTemplate jdbc; @Transactional " + LISTENER,
+        "jdbc.update(\"DELETE FROM loans WHERE id = ?\", id);\n" + SEND + ";");
+
+    insert("beans", codeOf(MISMATCH));
+
+    assertThat(project.failing()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+  void rethrownFailureIsNotDroppedByTheDefaultHandler(boolean transactional, boolean ownFactory)
+      throws IOException {
+    write(LISTENER, CATCH);
+    if (!transactional) {
+      project.replace(FixProject.PROPERTIES, PREFIX, "");
+    }
+    if (ownFactory) {
+      insert("beans", FACTORY);
+      insert("setters", transactional ? SET_MANAGER : "");
+    }
+    String code = codeOf(transactional ? SWALLOWED : SKIPPED);
+
+    insert("ignored", "throw new IllegalStateException(e);");
+    insert(
+        ownFactory ? "setters" : "beans",
+        code.replace("<factory>", "factory").replace("<template>", "template"));
+
+    assertThat(project.failing()).isEmpty();
+    assertThat(project.rules()).doesNotContain(SKIPPED, "recovered-record-not-committed");
+  }
+
+  @Test
+  void rethrowAlsoReplacesHandlerThatWouldCommit() throws IOException {
+    write(LISTENER, CATCH);
+    insert(
+        "beans",
+        "@Bean DefaultErrorHandler handler(KafkaTemplate<?, ?> kafka) { return new DefaultErrorHandler(new DeadLetterPublishingRecoverer(kafka)); }");
+
+    assertThat(project.adviceOf(SWALLOWED))
+        .startsWith("Rethrow the exception, and replace the error handler");
+  }
+
+  @Test
+  void customizerStopsFencedContainer() throws IOException {
+    write(LISTENER, SEND + ";");
+
+    insert("beans", codeOf("abort-without-rewind"));
+
+    assertThat(project.rules()).doesNotContain("abort-without-rewind");
+  }
+
+  @Test
+  void oldReleaseGetsNoConstructorThatItLacks() throws IOException {
+    write(LISTENER, SEND + ";");
+    project.replace("build.gradle", "3.3.10", "2.3.8.RELEASE");
+
+    Finding finding = only(SKIPPED);
+
+    assertThat(finding.fix()).contains("setCommitRecovered(true)");
+    assertThat(finding.remedy().snippet()).isEmpty();
+  }
+
+  private void write(String callers, String publish) throws IOException {
+    project
+        .write(
+            "build.gradle",
+            "dependencies { implementation 'org.springframework.kafka:spring-kafka:3.3.10' }")
+        .write(
+            FixProject.PROPERTIES,
+            "spring.kafka.consumer.group-id=relay\nspring.kafka.consumer.isolation-level=read_committed\n"
+                + PREFIX)
+        .write(FixProject.RELAY, CODE.formatted(callers, publish));
+  }
+
+  private void insert(String comment, String code) throws IOException {
+    String mark = "/* " + comment + " */";
+    replace(mark, code + "\n" + mark);
+  }
+
+  private void replace(String old, String code) throws IOException {
+    project.replace(FixProject.RELAY, old, code);
+  }
+
+  private String codeOf(String rule) {
+    String code = only(rule).remedy().snippet().orElseThrow().text();
+    assertThat(code.lines()).hasSizeLessThanOrEqualTo(5).allMatch(line -> line.length() <= 92);
+    return code;
+  }
+
+  private Finding only(String rule) {
+    List<Finding> all = project.defaultFindings();
+    List<Finding> found = all.stream().filter(it -> it.rule().equals(rule)).toList();
+    assertThat(found).as("%s among %s", rule, all.stream().map(Finding::rule).toList()).hasSize(1);
+    return found.get(0);
+  }
+}
