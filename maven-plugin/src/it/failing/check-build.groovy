@@ -8,9 +8,9 @@ def report = root.resolve('target/eoslint/eoslint.sarif')
 // In the form of Maven's own compiler, which editors turn into links.
 assert log =~ /(?m)^\[(WARNING|ERROR)] \Q${relay}\E:\[27,31] hardcoded-transactional-id: .+$/
 assert log =~ /(?m)hardcoded-transactional-id: .+\R\[\w+]   why: /
-assert log =~ /(?m)^\[\w+]   fix: .{1,113}$/
+assert log =~ /(?m)^\[\w+]   fix: .{1,133}$/
 assert log =~ /(?m)^\[INFO] Analyzed \d+ files \(1 in depth\) in .+ s\. Checked 1 producer.*\.\R\[INFO] 1 (warning|error)\. To learn more: .+$/
-assert log.contains("[INFO] Report: ${report}")
+assert log =~ /(?m)^\[INFO] .*Report: \Q${report}\E$/
 
 // A failure of the build, not an error of the plugin.
 assert log =~ /eoslint found 1 (warning|error), and 'failOn' is 'warning':\R.+PriceRelay\.java:27: /

@@ -155,6 +155,25 @@ final class DiagnosticsTest extends EditorTestBase {
   }
 
   @Test
+  void hoverBeginsWithTheFixAsCode() {
+    String request =
+        "org.springframework.web.client.RestClient.create().post().uri(\"http://pay/charges\").body(o.value()).retrieve().toBodilessEntity();";
+    editor.open(
+        project.relay(),
+        SampleProject.RELAY.replace(
+            "orders.forEach", "for (var o : orders) " + request + "\norders.forEach"));
+    editor.settled();
+
+    assertThat(
+            Objects.requireNonNull(editor.hover(project.relay(), "post()"))
+                .getContents()
+                .getRight()
+                .getValue())
+        .startsWith("**Fix**\n\n```java\n")
+        .containsSubsequence("Idempotency-Key", "\n```\n", "**Why it matters**");
+  }
+
+  @Test
   void hoverListsTheRulesOfAGroup() {
     editor.open(project.consumer(), CONSUMER + "# eoslint:ignore[client-identity] why\n");
     editor.settled();

@@ -93,10 +93,10 @@ final class ModuleLog {
     lines.messages(further).forEach(message -> addMessage(Level.FURTHER_INFO, message, lines));
     add(Level.ENTRY, "count of " + identityOf(module.unfolded()));
     lines.omittedInfos().ifPresent(line -> add(Level.COUNT_OF_FURTHER_INFOS, line));
-    List<CoverageGap> gaps = module.coverage().failingGaps();
+    List<CoverageGap> gaps = lines.gapsToWarnOf();
     gaps.forEach(gap -> addEntry(Level.WARN, lines.of(gap)));
     module.coverage().gaps().stream()
-        .filter(gap -> gap.kind().isAdvisory())
+        .filter(gap -> !gaps.contains(gap))
         .forEach(gap -> addEntry(Level.DEBUG, lines.of(gap)));
     Set<Site> logged = gaps.stream().map(CoverageGap::site).collect(Collectors.toSet());
     for (Notice notice : module.notices()) {
@@ -169,10 +169,14 @@ final class ModuleLog {
     lines.mainCheckItems().forEach(this::advise);
     lines.advisoryGaps().forEach(this::advise);
     lines.mainCheckCounts().ifPresent(this::advise);
-    lines.fixable().ifPresent(this::advise);
     advise(lines.summary(Optional.of(elapsed), failOn));
-    if (!build.findings().isEmpty()) {
-      report.ifPresent(file -> add(Level.INFO, Printable.lines("Report: " + file)));
+    List<String> next =
+        Stream.concat(
+                lines.fixable().stream(),
+                report.map(file -> Printable.lines("Report: " + file)).stream())
+            .toList();
+    if (!build.findings().isEmpty() && !next.isEmpty()) {
+      advise(String.join(" ", next));
     }
   }
 

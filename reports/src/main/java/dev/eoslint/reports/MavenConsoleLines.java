@@ -13,6 +13,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Lines for Maven's log in the form of Maven's own compiler messages, which editors and build
@@ -20,8 +22,8 @@ import java.util.Optional;
  */
 public final class MavenConsoleLines {
 
-  /** With the level that Maven puts in front, a line then has at most 130 columns. */
-  private static final int COLUMNS = 120;
+  /** Where prose breaks. A headline, with its absolute path, is usually wider. */
+  private static final int COLUMNS = 140;
 
   /** Like Maven's compiler, a message links to its source and does not quote it. */
   private static final MessageBody.Layout BRIEF =
@@ -134,7 +136,7 @@ public final class MavenConsoleLines {
 
   /**
    * Returns those of the three main gaps that are advisory, and where to find any others. The
-   * caller logs each gap that is not advisory.
+   * caller logs the gaps that are not advisory.
    */
   public List<String> advisoryGaps() {
     List<String> lines =
@@ -152,6 +154,21 @@ public final class MavenConsoleLines {
       lines.add("The gaps above matter most. The SARIF report and the debug log (-X) list all.");
     }
     return lines;
+  }
+
+  /**
+   * Returns the gaps that are not advisory. Of those that share their remedy and that items of the
+   * main checks already stand for, it returns only the first.
+   */
+  @Internal
+  public List<CoverageGap> gapsToWarnOf() {
+    NamedItems items = new NamedItems(result);
+    List<CoverageGap> gaps = result.coverage().failingGaps();
+    Set<CoverageGap> repeated =
+        GapCause.of(gaps.stream().filter(items::standFor).toList()).stream()
+            .flatMap(cause -> cause.gaps().stream().skip(1))
+            .collect(Collectors.toSet());
+    return gaps.stream().filter(gap -> !repeated.contains(gap)).toList();
   }
 
   /** Returns the items of the main checks that were not checked or are set aside. */

@@ -213,6 +213,26 @@ final class MainCheckReportsTest {
     assertThat(Written.schemaErrors("eoslint-report-1.schema.json", json)).isEmpty();
   }
 
+  @Test
+  void mavenWarnsOfOneGapAmongThoseThatItemsStandFor() {
+    ResultBuilder builder = new ResultBuilder(root);
+    for (int number = 1; number <= 3; number++) {
+      builder.gap(
+          new CoverageGap(line(number), CoverageGap.Kind.UNRESOLVED_FACTORY, "Unseen.", "Add it."));
+    }
+    LintResult result =
+        builder
+            .build()
+            .withMainChecks(
+                new MainCheckAccount(
+                    true,
+                    List.of(unchecked(MainCheck.EFFECTS, 1), unchecked(MainCheck.EFFECTS, 2))));
+
+    assertThat(new MavenConsoleLines(result).gapsToWarnOf())
+        .map(CoverageGap::site)
+        .containsExactly(line(1), line(3));
+  }
+
   private static Site line(int line) {
     return new Site("A.java", line, 1, line, 5);
   }

@@ -52,12 +52,12 @@ final class MavenConsoleLinesTest {
 
   @Test
   void putsTheMaskedCodeAndWrappedAdviceBelow() {
-    assertThat(details("The offset is committed. ".repeat(5), "Wait for it."))
+    assertThat(details("The offset is committed. ".repeat(6), "Wait for it."))
         .containsExactly(
             "  1 | send(\"*******\");",
             "    | ^^^^",
-            "  why: " + "The offset is committed. ".repeat(4) + "The offset is",
-            "       committed.",
+            "  why: " + "The offset is committed. ".repeat(5) + "The",
+            "       offset is committed.",
             "  fix: Wait for it.");
   }
 
@@ -83,7 +83,7 @@ final class MavenConsoleLinesTest {
 
   @Test
   void noBreakTurnsTextIntoACommand() {
-    assertThat(details("x".repeat(110) + " ::error::a", "b\n::error::c ##[d] \u001B"))
+    assertThat(details("x".repeat(130) + " ::error::a", "b\n::error::c ##[d] \u001B"))
         .hasSize(5)
         .allSatisfy(
             line ->
