@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Finds which path the second run of a record takes once the stores have committed and Kafka has
@@ -174,10 +175,11 @@ final class SecondRuns {
   private Optional<Site> settingThatAvoids(
       Divergence divergence, BranchChoices route, Redelivery usual) {
     List<Choice> onStoredState = usual.retry().choicesBeyond(usual.first());
-    return usual.retry().choices().stream()
+    return Stream.concat(usual.retry().choices().stream(), usual.first().choices().stream())
+        .distinct()
         .filter(choice -> choice.kind() == Choice.Kind.OPAQUE && !onStoredState.contains(choice))
         .limit(MOST_TURNS)
-        .filter(choice -> repeatsSend(divergence.call(), route.against(choice)))
+        .filter(choice -> deliversAlike(divergence.call(), route, route.against(choice)))
         .map(Choice::site)
         .findFirst();
   }
@@ -192,9 +194,18 @@ final class SecondRuns {
         .isPresent();
   }
 
-  /** Returns whether a route makes this send, and its usual retry differs in nothing. */
-  private boolean repeatsSend(Step send, BranchChoices route) {
-    return runner.expect(route).counts().containsKey(send)
-        && waysOn(route).stream().limit(1).allMatch(usual -> usual.divergences().isEmpty());
+  /**
+   * Returns whether the other route makes this send or a call in its place, as to an outbox, and
+   * its usual retry differs in nothing.
+   */
+  private boolean deliversAlike(Step send, BranchChoices route, BranchChoices other) {
+    Set<Step> work = runner.expect(route).counts().keySet();
+    Set<Step> instead = runner.expect(other).counts().keySet();
+    boolean replacesSend =
+        !work.containsAll(instead)
+            && work.stream()
+                .allMatch(step -> instead.contains(step) || step.site().equals(send.site()));
+    return (instead.contains(send) || replacesSend)
+        && waysOn(other).stream().limit(1).allMatch(usual -> usual.divergences().isEmpty());
   }
 }

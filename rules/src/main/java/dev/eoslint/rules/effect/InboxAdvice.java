@@ -137,7 +137,7 @@ record InboxAdvice(EventKey key, KafkaApplication application) {
     return catches
         ? Snippet.java(
             code.text()
-                + " // return a refusal: an exception from a @Transactional method rolls all back")
+                + " // return a refusal, since an exception from a @Transactional method rolls back")
         : code;
   }
 
