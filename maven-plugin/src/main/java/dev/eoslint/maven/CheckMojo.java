@@ -216,7 +216,8 @@ public final class CheckMojo extends GateMojo {
       if (!passed) {
         // Maven skips the modules that follow a failure.
         ModuleLog.printLater(
-            logged.takeNew(check.get(new GoalOutput.AllFindings())),
+            logged.takeNew(
+                check.get(new GoalOutput.AllFindings(/* withReasons= */ !build.failsFast()))),
             getLog(),
             listsAllInfos(options));
       }

@@ -38,12 +38,18 @@ sealed interface GoalOutput {
     }
   }
 
-  /** The logs of all modules, for a build that ends before some of them. */
-  record AllFindings() implements GoalOutput {
+  /**
+   * The logs of all modules, for a build that ends before some of them.
+   *
+   * @param withReasons false if Maven skips those modules, which explain their findings in the
+   *     build that reaches them
+   */
+  record AllFindings(boolean withReasons) implements GoalOutput {
 
     @Override
     public void render(BuildAnalysis analysis, Transcript to) {
-      analysis.byModule().forEach(new ModuleLog(to, ModuleLog.PREFIX)::write);
+      ModuleLog log = new ModuleLog(to, ModuleLog.PREFIX);
+      analysis.byModule().forEach(module -> log.write(module, withReasons));
     }
   }
 

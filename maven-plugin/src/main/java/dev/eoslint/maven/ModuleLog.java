@@ -83,14 +83,21 @@ final class ModuleLog {
 
   /** Writes the findings, notices and coverage gaps of a module. */
   void write(LintResult module) {
+    write(module, /* withReasons= */ true);
+  }
+
+  /** Writes the same. Without reasons, a message has only its places and its fix. */
+  void write(LintResult module, boolean withReasons) {
     MavenConsoleLines lines = new MavenConsoleLines(module);
     List<Finding> shown = lines.shownFindings();
     lines
-        .messages(shown)
+        .messages(shown, withReasons)
         .forEach(message -> addMessage(levelOf(message.heading(), lines), message, lines));
     List<Finding> further = new ArrayList<>(module.inReadingOrder());
     further.removeAll(Set.copyOf(shown));
-    lines.messages(further).forEach(message -> addMessage(Level.FURTHER_INFO, message, lines));
+    lines
+        .messages(further, withReasons)
+        .forEach(message -> addMessage(Level.FURTHER_INFO, message, lines));
     add(Level.ENTRY, "count of " + identityOf(module.unfolded()));
     lines.omittedInfos().ifPresent(line -> add(Level.COUNT_OF_FURTHER_INFOS, line));
     List<CoverageGap> gaps = lines.gapsToWarnOf();

@@ -91,13 +91,13 @@ final class BuildAnalysisTest {
     LoggedEntries logged = new LoggedEntries(new HashSet<>(), new HashMap<>());
     assertThat(logged.takeNew(check.get(new GoalOutput.Findings("orders"))).parts()).isNotEmpty();
 
-    ModuleLog.printLater(logged.takeNew(check.get(new GoalOutput.AllFindings())), log, false);
+    ModuleLog.printLater(logged.takeNew(check.get(new GoalOutput.AllFindings(true))), log, false);
 
     assertThat(String.join("\n", log.lines()))
         .contains("In other modules:", "B.java")
         .doesNotContain("A.java", "C.java");
     assertThat(logged.takeNew(check.get(new GoalOutput.Findings("billing"))).parts()).isEmpty();
-    assertThat(logged.takeNew(check.get(new GoalOutput.AllFindings())).parts()).isEmpty();
+    assertThat(logged.takeNew(check.get(new GoalOutput.AllFindings(true))).parts()).isEmpty();
   }
 
   @Test

@@ -262,6 +262,16 @@ final class ModuleLogTest {
         .contains("[DEBUG] " + root.resolve("E.java") + ":[1,1] a-rule: It repeats.");
   }
 
+  @Test
+  void skippedModuleTellsOnlyWhatToDo() {
+    new ModuleLog(transcript, ModuleLog.PREFIX)
+        .write(result(root, List.of(withRemedy("A.java")), List.of()), /* withReasons= */ false);
+
+    assertThat(String.join("\n", logged()))
+        .contains("It repeats.", "fix: Check first.", "write();")
+        .doesNotContain("It is retried.");
+  }
+
   private static Finding withRemedy(String file) {
     return new Finding(
         "a-rule",

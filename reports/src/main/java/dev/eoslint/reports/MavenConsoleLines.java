@@ -91,11 +91,12 @@ public final class MavenConsoleLines {
 
   /** Returns one message for each cause of some findings. */
   @Internal
-  public List<Message> messages(List<Finding> findings) {
-    return FindingGroup.of(findings).stream().map(this::message).toList();
+  public List<Message> messages(List<Finding> findings, boolean withReasons) {
+    return FindingGroup.of(findings).stream().map(group -> message(group, withReasons)).toList();
   }
 
-  private Message message(FindingGroup group) {
+  private Message message(FindingGroup group, boolean withReasons) {
+    MessageBody body = new MessageBody(group, sources, BRIEF);
     Finding first = group.first();
     return new Message(
         new Finding(
@@ -107,7 +108,7 @@ public final class MavenConsoleLines {
             List.of(),
             List.of()),
         group.members(),
-        new MessageBody(group, sources, BRIEF).paragraphs(Background.brief(group)));
+        withReasons ? body.paragraphs(Background.brief(group)) : body.withoutReasons());
   }
 
   /**

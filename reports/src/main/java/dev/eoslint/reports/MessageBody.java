@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /** The lines below the heading of a message in a console or build log. They end with the fix. */
 final class MessageBody {
@@ -45,14 +46,29 @@ final class MessageBody {
 
   List<Paragraph> paragraphs(Background background) {
     List<Paragraph> paragraphs = new ArrayList<>();
-    paragraphs.add(Paragraph.always(group.cause().isPresent() ? table() : frameAndOthers()));
+    paragraphs.add(where());
     paragraphs.add(new Paragraph(labeled("why", group.why()), ""));
     paragraphs.add(Paragraph.always(lines(background)));
+    paragraphs.addAll(fixes());
+    return paragraphs;
+  }
+
+  /** Returns only the places and what to do there. */
+  List<Paragraph> withoutReasons() {
+    return Stream.concat(Stream.of(where()), fixes().stream()).toList();
+  }
+
+  private Paragraph where() {
+    return Paragraph.always(group.cause().isPresent() ? table() : frameAndOthers());
+  }
+
+  private List<Paragraph> fixes() {
     Map<String, List<FindingGroup.Fix>> byText =
         group.fixes().stream()
             .collect(groupingBy(FindingGroup.Fix::text, LinkedHashMap::new, toList()));
-    byText.values().forEach(alike -> paragraphs.addAll(fix(alike, byText.size() > 1)));
-    return paragraphs;
+    return byText.values().stream()
+        .flatMap(alike -> fix(alike, byText.size() > 1).stream())
+        .toList();
   }
 
   private String frameAndOthers() {
