@@ -127,7 +127,7 @@ record LibraryProblems(List<Flow> flows, Peers peers) {
                 each -> !each.site().equals(problem.site()) && each.site().contains(problem.site()))
             .map(Grounds.Assumption::text)
             .findFirst();
-    String why = problem.why() + doubt.map(text -> " This assumes: " + text).orElse("");
+    String why = problem.why();
     // A library is right to make the request that it is asked for. The caller repeats it.
     if (!atPeer && !rule.tags().contains("effects")) {
       why +=
@@ -143,7 +143,7 @@ record LibraryProblems(List<Flow> flows, Peers peers) {
             ? Optional.of(Severity.WARNING)
             : problem.severity(),
         problem.confidence(),
-        why.strip(),
+        (why + doubt.map(text -> " This assumes: " + text).orElse("")).strip(),
         problem.fix(),
         Optional.empty(),
         problem.counterexample(),

@@ -43,7 +43,7 @@ public final class PipelineReadsUncommitted implements Rule {
 
   private static final String READER = "Transactional pipeline";
   private static final String HARM =
-      "If the input is written in transactions, the pipeline commits output for aborted records.";
+      "If the input is written in transactions, records that were rolled back still produce output.";
   private static final String PLAIN_INPUT =
       " This is only an info because the project writes the input without transactions.";
   private static final String NO_CHANGE =
