@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.lint;
 
 import dev.eoslint.analyzer.lint.account.MainCheckAccount;
+import dev.eoslint.analyzer.lint.suppression.Suppression;
 import dev.eoslint.analyzer.lint.suppression.SuppressionInsertion;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Remedy;
@@ -16,9 +17,6 @@ import java.util.Optional;
  */
 record AcceptingComment(Remedy.Snippet code, String line, String accepted) {
 
-  /** Begins the reason of a suppression that accepts all places with the same cause. */
-  static final String ALL_USES = "all uses:";
-
   /** Returns the comment for one place; empty in a file that takes none, such as JSON or Scala. */
   static Optional<AcceptingComment> ofPlace(Site site, SourceTree sources) {
     return insertion(site, sources)
@@ -26,7 +24,9 @@ record AcceptingComment(Remedy.Snippet code, String line, String accepted) {
             comment ->
                 new AcceptingComment(
                     code(comment, "<reason>", site),
-                    comment.line() == site.startLine() ? "this line" : "line " + comment.line(),
+                    comment.line() == site.startLine()
+                        ? "the reported line"
+                        : "line " + comment.line(),
                     "it"));
   }
 
@@ -37,9 +37,9 @@ record AcceptingComment(Remedy.Snippet code, String line, String accepted) {
         .map(
             comment ->
                 new AcceptingComment(
-                    code(comment, ALL_USES + " <reason>", site),
+                    code(comment, Suppression.ALL_USES + " <reason>", site),
                     file + ":" + comment.line(),
-                    "all places with this cause"));
+                    "all affected places"));
   }
 
   /** Returns the sentence that introduces the code. */
@@ -53,7 +53,7 @@ record AcceptingComment(Remedy.Snippet code, String line, String accepted) {
   }
 
   private String sentence(String comment) {
-    return "After a review, %s above %s accepts %s.".formatted(comment, line, accepted);
+    return "To accept %s after a review, add %s above %s.".formatted(accepted, comment, line);
   }
 
   private static Optional<SuppressionInsertion> insertion(Site site, SourceTree sources) {

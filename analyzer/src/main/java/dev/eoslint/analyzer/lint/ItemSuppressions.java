@@ -64,8 +64,9 @@ final class ItemSuppressions {
     if (cause.uses().stream().noneMatch(use -> reaches(suppression, use.origin()))) {
       return false;
     }
-    if (suppression.reason().startsWith(AcceptingComment.ALL_USES)) {
-      return suppression.reason().length() > AcceptingComment.ALL_USES.length();
+    Optional<String> forAll = suppression.reasonForAllUses();
+    if (forAll.isPresent()) {
+      return !forAll.get().isBlank();
     }
     return suppression.form() == Suppression.Form.COMMENT
         && Stream.concat(

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The comment that a finding prints accepts its item, in each kind of file. */
 final class NotCheckedTest {
   private static final Pattern ADVICE =
-      Pattern.compile("this comment above (?:this line|line (\\d+))");
+      Pattern.compile("this comment above (?:the reported line|line (\\d+))");
 
   @TempDir private Path root;
 

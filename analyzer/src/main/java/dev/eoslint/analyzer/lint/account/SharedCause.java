@@ -96,7 +96,7 @@ public record SharedCause(List<UnreadInput> uses) {
         read.lacksLibraries().test(first.origin().file())
             ? "Pass the jar of '%s' with --classpath, or use the Maven or Gradle plugin."
                 .formatted(name)
-            : "Include the sources of '%s'.".formatted(name),
+            : "Include the sources of '%s', or put its jar on the class path.".formatted(name),
         new Remedy(Optional.empty(), Optional.of(heading())));
   }
 

@@ -3,7 +3,10 @@ package dev.eoslint.analyzer.lint.suppression;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A comment or annotation that silences rules.
@@ -15,6 +18,11 @@ import java.util.function.Function;
  * @param scope what it silences: findings that start in this range
  */
 public record Suppression(Site site, List<RuleName> rules, String reason, Form form, Site scope) {
+
+  /** What users write before a reason that holds for all places with the same cause. */
+  public static final String ALL_USES = "all uses:";
+
+  private static final Pattern FOR_ALL_USES = Pattern.compile(ALL_USES + "(.*)");
 
   /** How a suppression is written. */
   public enum Form {
@@ -35,6 +43,13 @@ public record Suppression(Site site, List<RuleName> rules, String reason, Form f
    */
   public boolean isAtTop() {
     return form == Form.COMMENT && site.startLine() <= 2;
+  }
+
+  /** Returns what follows {@link #ALL_USES}, if the user has begun the reason with that. */
+  public Optional<String> reasonForAllUses() {
+    return Optional.of(FOR_ALL_USES.matcher(reason))
+        .filter(Matcher::matches)
+        .map(words -> words.group(1));
   }
 
   /** Returns this suppression with the rules that each of its names stands for. */
