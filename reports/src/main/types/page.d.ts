@@ -64,12 +64,25 @@ interface Route {
   weakestLink: string;
 }
 
-interface Finding {
+interface CheckedItem {
+  check: string;
+  outcome: string;
+  reason: string;
+  location: Place;
+}
+
+interface Fix {
+  fix: string;
+  snippet: string[];
+}
+
+interface Finding extends Fix {
   rule: string;
   severity: 'error' | 'warning' | 'info';
   message: string;
   why: string;
-  fix: string;
+  /** The main checks that it belongs to. */
+  checks: string[];
   /** Why it is not open; empty if it is. */
   status: string;
   location: Place;
@@ -80,11 +93,19 @@ interface Finding {
   lines: string[];
 }
 
+interface FindingGroup {
+  cause?: Statement;
+  findings: Finding[];
+  fixes: (Fix & { places: Place[] })[];
+}
+
 interface NotChecked {
   title: string;
   name: string;
   message: string;
   details: string[];
+  snippet: string[];
+  cause?: Statement;
   /** The ids of the pipelines that have it in their verdicts. */
   verdicts: string[];
   location: Place;
@@ -130,6 +151,8 @@ interface PageData {
   firstView: 'map' | 'findings';
   verdicts: { verdict: Guarantee; name: string; meaning: string }[];
   summary: string;
+  /** The gaps as the console counts them; empty without any. */
+  gapSummary: string;
   map: {
     tool: { version: string };
     summary: { complete: boolean; verdicts: Record<Guarantee, number> };
@@ -138,7 +161,10 @@ interface PageData {
     routes: Route[];
   };
   diagrams: Diagram[];
-  findings: Finding[];
+  mainChecks: CheckedItem[];
+  /** The number in the summary, where a repeated mistake counts once. */
+  findingCount: number;
+  groups: FindingGroup[];
   accepted: Finding[];
   suppressed: Finding[];
   notChecked: NotChecked[];

@@ -51,7 +51,7 @@ test('filters narrow the map and the table', () =>
     await exactlyOnce.click();
 
     await page.getByLabel('With findings').check();
-    assert.deepEqual(await shownPipelines(page), ['Billing.on']);
+    assert.deepEqual(await shownPipelines(page), ['Billing.on', 'Pricing.on']);
     await page.getByLabel('With findings').uncheck();
 
     await page.getByLabel('Module').selectOption('orders');

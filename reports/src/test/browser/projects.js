@@ -27,6 +27,8 @@ const SETTINGS = {
   plain: '',
   transactional: `spring.kafka.producer.transaction-id-prefix=\${POD_NAME}-
 spring.kafka.consumer.isolation-level=read_committed`,
+  constantId: `spring.kafka.producer.transaction-id-prefix=ferries-
+spring.kafka.consumer.isolation-level=read_committed`,
   manual: 'spring.kafka.listener.ack-mode=manual_immediate',
 };
 
@@ -137,19 +139,41 @@ class Ledger {
 `,
 };
 
+export const LONG_TOPIC = 'banking.payments.settlement.confirmation-requested.retry.v1';
+
+/** A constant id, a request without a key, and ten listeners whose container factory is missing. */
+export const FERRIES = {
+  ...service('ferries', SETTINGS.constantId, [['Billing', 'bookings', POST, send('invoices')]]),
+  'ferries/src/main/java/ferries/Routes.java': `package ferries;
+
+import org.springframework.kafka.annotation.KafkaListener;
+
+@org.springframework.stereotype.Service
+class Routes {
+${Array.from({ length: 10 }, (unused, number) => `  @KafkaListener(topics = "r${number}", containerFactory = "<img>") void on${number}(String id) {}`).join('\n')}
+}
+`,
+};
+
+/** Two services with the same id. That is a finding, and also a gap in their verdicts. */
+export const RIVALS = {
+  ...service('north', SETTINGS.constantId, [['North', LONG_TOPIC, send('invoices')]]),
+  ...service('south', SETTINGS.constantId, [['South', 'orders', send('invoices')]]),
+};
+
 /** Writes a project, and returns the files of its map by format. */
 export function mapOf(files) {
   const root = write(files);
-  const maps = { html: join(root, 'map.html'), markdown: join(root, 'map.md') };
+  const maps = { html: join(root, 'map.html'), markdown: join(root, 'map.md'), text: join(root, 'map.txt') };
   eoslint('map', ...Object.entries(maps).map(([format, file]) => `--format=${format}=${file}`), root);
   return maps;
 }
 
 /** Writes a project, and returns the HTML report of its check. */
-export function reportOf(files) {
+export function reportOf(files, ...options) {
   const root = write(files);
   const report = join(root, 'report.html');
-  eoslint('check', '--fail-on=never', `--format=html=${report}`, root);
+  eoslint('check', '--fail-on=never', `--format=html=${report}`, ...options, root);
   return report;
 }
 

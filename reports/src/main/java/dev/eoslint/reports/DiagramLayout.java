@@ -41,7 +41,7 @@ record DiagramLayout(boolean downward, Box bounds, List<Box> boxes, List<Arrow> 
   // No font is known here. These fit the page's styles, and the page shortens what is wider.
   private static final double TITLE_CELL = 7.9;
   private static final double DETAIL_CELL = 6.3;
-  private static final int MAXIMAL_WIDTH = 320;
+  private static final int MAXIMAL_WIDTH = 720;
   private static final int TEXT_MARGINS = 30;
   private static final int BADGE_HEIGHT = 20;
 

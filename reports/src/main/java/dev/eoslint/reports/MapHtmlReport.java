@@ -36,6 +36,8 @@ record MapHtmlReport(String toolVersion, View firstView) implements Report {
           "navigation.js",
           "timeline.js",
           "lists.js",
+          "checks.js",
+          "findings.js",
           "details.js",
           "page.js");
 

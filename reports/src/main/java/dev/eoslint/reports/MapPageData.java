@@ -7,12 +7,16 @@ import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.lint.account.CheckedItem;
+import dev.eoslint.analyzer.lint.account.MainCheck;
+import dev.eoslint.analyzer.lint.account.MainCheckAccount;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.guarantee.Guarantee;
 import dev.eoslint.analyzer.model.guarantee.PipelineVerdict;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.RelatedSite;
+import dev.eoslint.analyzer.rule.Remedy;
 import dev.eoslint.analyzer.source.DeepStack;
 import dev.eoslint.reports.DiagramLayout.Arrow;
 import dev.eoslint.reports.DiagramLayout.Box;
@@ -45,11 +49,19 @@ final class MapPageData {
     json.writeStringField("firstView", Wording.identifier(firstView));
     objects(json, "verdicts", List.of(Guarantee.values()), this::words);
     json.writeStringField(
-        "summary", SummaryLine.of(result, Optional.empty(), Commands.COMMAND_LINE));
+        "summary",
+        SummaryLine.of(result, Optional.empty(), Commands.COMMAND_LINE).replace('\n', ' '));
+    List<CoverageGap> gaps =
+        firstView == MapHtmlReport.View.MAP
+            ? result.coverage().allGaps()
+            : result.coverage().gaps();
+    json.writeStringField("gapSummary", gaps.isEmpty() ? "" : SummaryLine.ofGaps(gaps));
     json.writeFieldName("map");
     new MapJsonReport(toolVersion).write(result, json);
     objects(json, "diagrams", Diagram.allOf(result.guarantees().withPeers()), this::diagram);
-    objects(json, "findings", result.inReadingOrder(), finding -> finding(finding, ""));
+    JsonFields.mainChecks(json, result.coverage().mainChecks().items());
+    json.writeNumberField("findingCount", result.findings().size());
+    objects(json, "groups", FindingGroup.of(result.inReadingOrder()), this::group);
     objects(
         json,
         "accepted",
@@ -63,15 +75,7 @@ final class MapPageData {
     objects(
         json,
         "notChecked",
-        Stream.concat(
-                Entry.failures(result).stream()
-                    .map(failure -> new NotChecked("Incomplete analysis", failure, List.of())),
-                GapCause.of(Entry.gaps(result)).stream()
-                    .flatMap(cause -> cause.gaps().stream())
-                    .map(
-                        gap ->
-                            new NotChecked(titleOf(gap.kind()), Entry.ofGap(gap), gap.pipelines())))
-            .toList(),
+        firstView == MapHtmlReport.View.MAP ? PageGap.ofMap(result) : PageGap.ofCheck(result),
         this::notChecked);
     json.writeEndObject();
   }
@@ -82,12 +86,57 @@ final class MapPageData {
     json.writeStringField("meaning", VerdictWords.meaning(verdict));
   }
 
+  private void group(FindingGroup group) throws IOException {
+    cause(group.cause());
+    objects(json, "findings", group.members(), finding -> finding(finding, ""));
+    objects(
+        json,
+        "fixes",
+        group.fixes(),
+        fix -> {
+          json.writeStringField("fix", fix.text());
+          snippet(fix.snippet());
+          objects(json, "places", fix.members(), member -> JsonFields.range(json, member.site()));
+        });
+  }
+
+  private void cause(Optional<Remedy.Cause> cause) throws IOException {
+    if (cause.isPresent()) {
+      json.writeObjectFieldStart("cause");
+      json.writeStringField("text", cause.get().message());
+      location(json, cause.get().site());
+      json.writeEndObject();
+    }
+  }
+
+  private void snippet(Optional<Remedy.Snippet> snippet) throws IOException {
+    strings(json, "snippet", snippet.stream().flatMap(code -> code.text().lines()).toList());
+  }
+
+  /** Returns the main checks that a finding fails, or reports as not checked. */
+  private List<String> checksOf(Finding finding) {
+    Stream<MainCheck> ofItems =
+        result.coverage().mainChecks().items().stream()
+            .filter(
+                item ->
+                    finding.rule().equals(MainCheckAccount.RULE)
+                        ? item.grounds().isEmpty() && item.site().equals(finding.site())
+                        : item.findings().contains(finding))
+            .map(CheckedItem::check);
+    return Stream.concat(MainCheck.of(finding.rule()).stream(), ofItems)
+        .distinct()
+        .map(MainCheck::word)
+        .toList();
+  }
+
   private void finding(Finding finding, String status) throws IOException {
     json.writeStringField("rule", finding.rule());
     json.writeStringField("severity", finding.severity().word());
     json.writeStringField("message", finding.message());
     json.writeStringField("why", finding.why());
     json.writeStringField("fix", finding.fix());
+    snippet(finding.remedy().snippet());
+    strings(json, "checks", checksOf(finding));
     json.writeStringField("status", status);
     place(finding.site());
     objects(json, "related", finding.related(), this::related);
@@ -109,33 +158,15 @@ final class MapPageData {
     location(json, place.site());
   }
 
-  /** A failure or a gap, with the ids of the pipelines that have it in their verdicts. */
-  private record NotChecked(String title, Entry entry, List<String> verdicts) {}
-
-  private static String titleOf(CoverageGap.Kind kind) {
-    return switch (kind) {
-      case UNSUPPORTED_FRAMEWORK -> "Unsupported framework";
-      case UNSUPPORTED_LANGUAGE -> "Code in another language";
-      case UNSUPPORTED_VERSION -> "Unsupported version";
-      case BUDGET_EXHAUSTED, ANALYSIS_LIMIT -> "Too much code to follow";
-      case UNRESOLVED_FACTORY -> "Missing or ambiguous factory";
-      case UNREADABLE_FILE -> "Unreadable file";
-      case INTERNAL_ERROR -> "Bug in eoslint";
-      case UNREACHED_CODE -> "Kafka code that eoslint did not reach";
-      case DEAD_CODE -> "Kafka code that nothing calls";
-      case UNSEEN_CODE -> "Code that eoslint cannot see";
-      case UNKNOWN_SETTING -> "Setting with an unknown value";
-      case UNDECIDED -> "Behavior that eoslint could not determine";
-    };
-  }
-
-  private void notChecked(NotChecked item) throws IOException {
+  private void notChecked(PageGap item) throws IOException {
     Entry entry = item.entry();
     json.writeStringField("title", item.title());
     json.writeStringField("name", entry.name());
     json.writeStringField("message", entry.message());
     strings(json, "details", entry.details());
     strings(json, "verdicts", item.verdicts());
+    snippet(item.remedy().snippet());
+    cause(item.remedy().cause());
     if (item.verdicts().isEmpty()) {
       place(entry.site());
     } else {

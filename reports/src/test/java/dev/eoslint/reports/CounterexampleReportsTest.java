@@ -264,7 +264,7 @@ final class CounterexampleReportsTest {
     int start = page.indexOf('>', page.indexOf("<script id=\"data\"")) + 1;
     JsonNode data = Written.parsed(page.substring(start, page.indexOf("</script>", start)));
 
-    assertThat(data.at("/findings/0/counterexample/0/text").asText()).isEqualTo(text);
+    assertThat(data.at("/groups/0/findings/0/counterexample/0/text").asText()).isEqualTo(text);
     assertThat(data.at("/map/pipelines/0/weaknesses/0/counterexample/0/text").asText())
         .isEqualTo(text);
   }

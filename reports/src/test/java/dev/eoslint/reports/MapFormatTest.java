@@ -102,7 +102,7 @@ final class MapFormatTest {
 
   @Test
   void pageAttachesFindingsWithMaskedCodeToTheirPipelines() {
-    JsonNode finding = pageData(MapSample.shop(root, 1)).at("/findings/0");
+    JsonNode finding = pageData(MapSample.shop(root, 1)).at("/groups/0/findings/0");
 
     assertThat(finding.at("/pipelines"))
         .map(JsonNode::asText)

@@ -44,10 +44,13 @@ function byPipeline(items) {
 }
 
 const SEVERITIES = ['error', 'warning', 'info'];
-const openFindings = [...data.findings].sort(
-  (one, other) => SEVERITIES.indexOf(one.severity) - SEVERITIES.indexOf(other.severity),
+const openGroups = [...data.groups].sort(
+  (one, other) => SEVERITIES.indexOf(one.findings[0].severity) - SEVERITIES.indexOf(other.findings[0].severity),
 );
+const openFindings = openGroups.flatMap((group) => group.findings);
 const closedFindings = [...data.accepted, ...data.suppressed];
+/** @type {FindingGroup[]} */
+const closedGroups = closedFindings.map((finding) => ({ findings: [finding], fixes: [{ ...finding, places: [] }] }));
 const openFindingsOf = byPipeline(openFindings);
 const closedFindingsOf = byPipeline(closedFindings);
 const notCheckedOf = byPipeline(data.notChecked);

@@ -42,30 +42,9 @@ function statementItem({ text, location }) {
   return [text, position(location)];
 }
 
-/**
- * @param {Finding} finding
- * @param {boolean} unfolded whether its timeline starts open
- */
-function findingItem(finding, unfolded) {
-  const { startLine, endLine } = finding.location;
-  const lines = finding.lines.map((line, index) => {
-    const number = finding.firstLine + index;
-    return html(number >= startLine && number <= endLine ? 'mark' : 'span', { 'data-line': number }, line);
-  });
-  return [
-    html(
-      'article',
-      { class: `finding ${finding.severity}` },
-      html('p', {}, html('b', { class: 'severity' }, finding.severity), ' ', html('code', {}, finding.rule)),
-      html('p', {}, html('b', {}, finding.message), position(finding.location)),
-      lines.length > 0 && html('pre', {}, ...lines),
-      finding.why !== '' && html('p', {}, html('b', {}, 'Why: '), finding.why),
-      timeline(finding.counterexample, unfolded),
-      finding.fix !== '' && html('p', {}, html('b', {}, 'Fix: '), finding.fix),
-      ...finding.related.map((place) => html('p', {}, html('b', {}, 'See: '), ...statementItem(place))),
-      finding.status !== '' && html('p', { class: 'muted' }, finding.status),
-    ),
-  ];
+/** @param {string[]} lines */
+function snippetBlock(lines) {
+  return lines.length > 0 && html('pre', { class: 'snippet' }, lines.join('\n'));
 }
 
 /** @param {NotChecked} entry */
@@ -77,6 +56,7 @@ function notCheckedItem(entry) {
       html('p', {}, entry.title),
       html('p', {}, html('b', {}, entry.message), position(entry.location)),
       ...entry.details.map((line) => html('p', {}, line)),
+      snippetBlock(entry.snippet),
     ),
   ];
 }
@@ -134,28 +114,11 @@ function tableView(rows) {
 }
 
 /** @param {OpenPipeline} open */
-function findingsView(open) {
-  /** @param {Finding} finding */
-  const item = (finding) => {
-    const [article] = findingItem(finding, true);
-    const links = finding.pipelines.flatMap((id, index) => [index === 0 ? 'In ' : ', ', pipelineLink(id, open)]);
-    return [fill(article, {}, [links.length > 0 && html('p', {}, ...links)])];
-  };
-  return html(
-    'div',
-    { class: 'reading' },
-    html('p', {}, data.summary),
-    titledList('Open findings', openFindings.map(item), 'h2'),
-    titledList('Accepted or suppressed', closedFindings.map(item), 'h2'),
-  );
-}
-
-/** @param {OpenPipeline} open */
 function notCheckedView(open) {
   /** @type {Map<string, NotChecked[]>} */
   const causes = new Map();
   for (const entry of data.notChecked) {
-    const cause = [entry.name, ...entry.details].join('\n');
+    const cause = JSON.stringify([entry.title, entry.name, entry.details, entry.snippet, entry.cause]);
     causes.set(cause, [...(causes.get(cause) ?? []), entry]);
   }
   /** @param {NotChecked} entry */
@@ -165,20 +128,30 @@ function notCheckedView(open) {
   ];
   /** @param {NotChecked[]} entries */
   const section = (entries) => {
-    const [{ title, name, details }] = entries;
+    const [{ title, name, details, snippet, cause }] = entries;
     return html(
       'section',
       {},
       html('h2', {}, `${title} (${entries.length})`),
+      cause && position(cause.location),
       html('p', {}, details.join(' '), ' ', html('code', { class: 'muted' }, name)),
+      snippetBlock(snippet),
       html('ul', {}, ...entries.map((entry) => html('li', {}, ...item(entry)))),
     );
   };
   return html(
     'div',
     { class: 'reading' },
-    causes.size === 0 && html('p', {}, 'eoslint knows of no code or setting that it could not check.'),
+    data.gapSummary !== '' && html('p', {}, `This run has ${data.gapSummary}. One place can have several.`),
+    causes.size === 0 &&
+      data.gapSummary === '' &&
+      html('p', {}, 'eoslint knows of no code or setting that it could not check.'),
     ...[...causes.values()].map(section),
+    titledList(
+      'Pipelines with an unknown guarantee',
+      data.map.pipelines.filter(({ verdict }) => verdict === 'unknown').map(({ id }) => [pipelineLink(id, open)]),
+      'h2',
+    ),
   );
 }
 

@@ -17,7 +17,7 @@ const findingsList = findingsView(openPipeline);
 const views = [
   { name: 'Map', element: drawings.length > 0 ? mapView : noPipelines(), filtered: drawings.length > 0 },
   ...(drawings.length > 0 ? [{ name: 'Table', element: tableView(rows.values()), filtered: true }] : []),
-  { name: `Findings (${openFindings.length})`, element: findingsList, filtered: false },
+  { name: `Findings (${data.findingCount})`, element: findingsList, filtered: false },
   {
     name: `Not checked (${data.notChecked.length})`,
     element: notCheckedView(openPipeline),
@@ -194,14 +194,14 @@ function addControls() {
   window.addEventListener('resize', () => zoomTo(zoom));
 
   const shortcuts = new Map([
-    ['/', () => search.focus()],
+    ['/', () => (currentView.element.querySelector('input') ?? search).focus()],
     ['+', zoomIn],
     ['-', zoomOut],
     ['0', fit],
   ]);
   document.addEventListener('keydown', (event) => {
     const shortcut = shortcuts.get(event.key);
-    const isTyping = event.target === search || event.target === moduleChoice;
+    const isTyping = event.target instanceof Element && event.target.matches('[type=search], select');
     if (event.key === 'Escape' && !panel.hidden && !isTyping) {
       closePanel();
     } else if (shortcut && !isTyping && !event.ctrlKey && !event.metaKey && !event.altKey) {
