@@ -93,7 +93,7 @@ final class OutlinesTest {
               assertThat(finding.site().file()).isEqualTo(Service.LISTENER);
               assertThat(finding.message()).startsWith("HTTP request 'Sdk.refund' inside");
               assertThat(finding.fix())
-                  .startsWith("Pass an idempotency key if the library takes one.");
+                  .startsWith("Pass an idempotency key if the library takes one,");
             });
   }
 

@@ -325,15 +325,18 @@ final class WrittenEntity {
         && !Checks.among(value.sources(), invocation.state()).isEmpty();
   }
 
-  /** Returns whether the code has set an id that Hibernate will not take. */
+  /**
+   * Returns whether the code has set an id that no row is seen to have, which Hibernate will not
+   * take.
+   */
   boolean isGivenLostIdentifier() {
-    boolean random =
+    boolean unknownToStore =
         isCreatedHere()
             && !isSavedBefore()
             && mapping.prePersist().isEmpty()
-            && identifier().changesOnRetry()
-            && hasStandardGenerator();
-    return random
+            && hasStandardGenerator()
+            && (identifier().changesOnRetry() || namesRowThatNothingMakes());
+    return unknownToStore
         || ((instances.isEmpty() || !identifiers().allMatch(WrittenEntity::isUnset))
             && losesIdentifier());
   }
@@ -376,11 +379,16 @@ final class WrittenEntity {
     }
     ValueOrigins id = identifier();
     return !id.parts().contains(Origin.STORED)
-        && (lookups.haveMissed()
-            || (id.isOfRecord()
-                && !isLoaded()
-                && type.filter(own -> new RowMakers(own, table(), invocation).isOnlyOne())
-                    .isPresent()));
+        && (lookups.haveMissed() || (!isLoaded() && namesRowThatNothingMakes()));
+  }
+
+  /**
+   * Returns whether a new object has an id from the record, and no other code puts rows into its
+   * table.
+   */
+  private boolean namesRowThatNothingMakes() {
+    return identifier().isOfRecord()
+        && type.filter(own -> new RowMakers(own, table(), invocation).isOnlyOne()).isPresent();
   }
 
   /**
