@@ -24,7 +24,7 @@ public final class PriceRelay {
   private static final Map<String, Object> OUTPUT =
       Map.of(
           "bootstrap.servers", "kafka:9092",
-          "transactional.id", "price-relay-" + System.getenv("POD_NAME"));
+          "transactional.id", "price-relay-" + System.getenv("HOSTNAME"));
 
   private PriceRelay() {}
 
