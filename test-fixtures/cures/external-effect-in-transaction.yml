@@ -602,7 +602,7 @@
 
 - name: keeps the ids in an entity of their own
   fixture: entity-manager-persist-in-listener
-  advice: CREATE TABLE processed_events
+  advice: CREATE TABLE kafka_inbox
   edits:
     - file: src/main/java/io/harbourly/cargo/Archived.java
       new: |
@@ -823,6 +823,6 @@
 
 - name: counts an insert instead of an upsert
   fixture: count-of-upsert-guards-nothing
-  advice: INSERT INTO processed_events
+  advice: INSERT INTO kafka_inbox
   edits:
     - {file: Trips.java, old: 'DO UPDATE SET seen = now()', new: 'DO NOTHING'}

@@ -36,15 +36,16 @@ public final class SettingsEntry {
    * repository's {@code save} or a shared adapter would hide all its other calls too.
    */
   public static Optional<String> methodOf(Effect effect) {
-    return effect
-        .declarableType()
-        .filter(
-            any -> effect.repetition() == Effect.Repetition.UNDECIDED || effect.kind().isRequest())
-        .map(type -> type + "." + lastName(effect.call()))
-        .or(
-            () ->
-                BusinessCalls.of(effect)
-                    .map(call -> lastName(typeOf(call)) + "." + lastName(call)));
+    boolean undecided = effect.repetition() == Effect.Repetition.UNDECIDED;
+    Optional<String> own =
+        effect.declarableType().map(type -> type + "." + lastName(effect.call()));
+    Optional<String> caller =
+        BusinessCalls.of(effect).map(call -> lastName(typeOf(call)) + "." + lastName(call));
+    return switch (effect.kind()) {
+      case ENTITY -> caller.or(() -> own.filter(any -> undecided));
+      case DOCUMENT -> caller.or(() -> own);
+      default -> own.filter(any -> undecided || effect.kind().isRequest()).or(() -> caller);
+    };
   }
 
   private static Remedy.Snippet entry(Effect effect, String list, String element) {

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.FailureDomain;
 import dev.eoslint.analyzer.model.Flow;
+import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionScope;
@@ -77,7 +78,7 @@ public record EffectFixes(KafkaApplication application, boolean commitsOffsets) 
     String choice = " " + key.choice(effect);
     return switch (effect.kind()) {
       case HTTP -> new RequestAdvice(key, effect).forHttp();
-      case ENTITY, SQL -> new InboxAdvice(key, application).forWrite();
+      case ENTITY, SQL -> new InboxAdvice(key, application).forWrite(effect);
       case MAIL, NOTIFICATION, PROCESS ->
           new InboxAdvice(key, application).forCallWithoutKey(effect);
       case DOCUMENT -> new NoSqlAdvice(key, effect).forDocument();
@@ -106,11 +107,13 @@ public record EffectFixes(KafkaApplication application, boolean commitsOffsets) 
   }
 
   /** Returns the fix for an effect whose duplicate check does not stop every retry. */
-  Advice besideCheck(Effect effect) {
+  Advice besideCheck(Effect effect, IdempotencyEvidence.Kind flaw) {
     return switch (effect.kind()) {
       case MAIL, NOTIFICATION, PROCESS ->
           Advice.of(
-              "Make this the last call before the record is stored as processed, so that only a crash in between repeats it.");
+              flaw == IdempotencyEvidence.Kind.LATE_MARK
+                  ? "Pass an idempotency key if the receiver takes one, since no check can rule out a crash right after the call."
+                  : "Make this the last call before the record is stored as processed, so that only a crash in between repeats it.");
       default -> of(effect);
     };
   }

@@ -2,14 +2,17 @@ package dev.eoslint.rules.effect;
 
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.FailureDomain;
 import dev.eoslint.analyzer.model.FixContext;
 import dev.eoslint.analyzer.model.FixContext.SqlClient;
 import dev.eoslint.analyzer.model.Flow;
+import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Suspect;
 import dev.eoslint.analyzer.rule.Remedy.Snippet;
+import dev.eoslint.analyzer.rule.SettingsEntry;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -17,13 +20,22 @@ import java.util.stream.Stream;
 
 /** Advises one duplicate check for all that a listener writes to its relational database. */
 record InboxAdvice(EventKey key, KafkaApplication application) {
+  private static final Set<EffectKind> WITHOUT_KEY =
+      Set.of(EffectKind.MAIL, EffectKind.NOTIFICATION);
 
   /**
    * Returns the advice for a write. If a retry would also publish another outcome, the same change
    * settles that.
    */
-  Advice forWrite() {
-    return (publishesOtherOutcome() ? forOutcome() : check("database writes"))
+  Advice forWrite(Effect write) {
+    if (isGuarded(write) && commitsAroundCall()) {
+      return Advice.of(
+              "Make this write in the transaction that stores the record as processed. If a repeat is safe, as for a count of attempts, declare that in .eoslint.yml.")
+          .showing(Optional.of(SettingsEntry.snippetOf(write)));
+    }
+    return (publishesOtherOutcome() || sendsAfterRequest()
+            ? forOutcome()
+            : check("database writes"))
         .under(key.cause("has no duplicate check that covers its database writes"));
   }
 
@@ -63,7 +75,17 @@ record InboxAdvice(EventKey key, KafkaApplication application) {
                             known.inTransaction(),
                             known.manager()))
             .flatMap(known -> new InboxCode(known).after("the call", key.ofMark(call)));
-    return Advice.of(code.isPresent() ? text : text + " " + key.choice(call)).showing(code);
+    boolean swallowed =
+        application
+            .hazards(ProvenHarm.class)
+            .anyMatch(
+                harm ->
+                    harm.kind() == ProvenHarm.Kind.SWALLOWED && harm.work().equals(call.site()));
+    return Advice.of(
+            swallowed
+                ? text + " Rethrow its failure, or the call is lost."
+                : code.isPresent() ? text : text + " " + key.choice(call))
+        .showing(code);
   }
 
   private Advice check(String guarded) {
@@ -80,6 +102,15 @@ record InboxAdvice(EventKey key, KafkaApplication application) {
 
   /** Returns the start of a sentence that says where the mark and the writes commit together. */
   private String transaction() {
+    if (key.context().calls().stream().anyMatch(call -> WITHOUT_KEY.contains(call.effect().kind()))
+        && key.context()
+            .database()
+            .filter(known -> !known.inTransaction() && known.manager().isPresent())
+            .isPresent()) {
+      // One around the listener would hold the writes back until after the call, whose mark a
+      // failed write would then undo.
+      return "In a @Transactional method of another bean, which returns before any mail or notice is sent,";
+    }
     return key.flow()
         .flatMap(
             flow -> {
@@ -128,13 +159,7 @@ record InboxAdvice(EventKey key, KafkaApplication application) {
    * one.
    */
   private Snippet withoutExceptions(Snippet code) {
-    boolean catches =
-        key.flow().stream()
-            .anyMatch(
-                flow ->
-                    flow.review().suspects().stream()
-                        .anyMatch(each -> each.form() == Suspect.Form.CATCH_BLOCK));
-    return catches
+    return catchesExceptions()
         ? Snippet.java(
             code.text()
                 + " // return a refusal, since an exception from a @Transactional method rolls back")
@@ -150,6 +175,40 @@ record InboxAdvice(EventKey key, KafkaApplication application) {
                     && effect.isUnguarded()
                     && flow.commitsInTransaction())
         .map(Effect::site);
+  }
+
+  /**
+   * Returns whether separate commits guard a remote call, which one transaction around the listener
+   * would undo.
+   */
+  private boolean commitsAroundCall() {
+    return key.context().database().filter(FixContext.Database::inTransaction).isEmpty()
+        && key.flow().stream()
+            .flatMap(flow -> flow.effects().stream())
+            .map(Flow.SideEffect::effect)
+            .anyMatch(call -> !call.kind().domain().remembers() && isGuarded(call));
+  }
+
+  private static boolean isGuarded(Effect effect) {
+    return effect.evidence().stream()
+        .anyMatch(
+            each -> each.accepted() && each.kind() == IdempotencyEvidence.Kind.DUPLICATE_CHECK);
+  }
+
+  /**
+   * Returns whether the listener catches failures, and both makes requests and sends, so that a
+   * retry may decide anew what to send.
+   */
+  private boolean sendsAfterRequest() {
+    return catchesExceptions()
+        && key.flow().filter(flow -> !flow.outputs().isEmpty()).isPresent()
+        && key.context().calls().stream().anyMatch(call -> call.effect().kind().isRequest());
+  }
+
+  private boolean catchesExceptions() {
+    return key.flow().stream()
+        .flatMap(flow -> flow.review().suspects().stream())
+        .anyMatch(each -> each.form() == Suspect.Form.CATCH_BLOCK);
   }
 
   private boolean publishesOtherOutcome() {

@@ -13,30 +13,50 @@ import java.util.stream.IntStream;
  * <p>Source: {@code verification/store-proofs} runs each form on the real servers.
  */
 record InboxCode(FixContext.Database database) {
-  private static final String TABLE = "CREATE TABLE processed_events (id VARCHAR(255) PRIMARY KEY)";
-  private static final String INSERT = "INSERT INTO processed_events (id) VALUES (?)";
-  private static final String SELECT = "SELECT id FROM processed_events WHERE id = ?";
+  /** Many projects have a table called processed_events already, with other columns. */
+  private static final Table INBOX = new Table("kafka_inbox");
+
+  private static final Table CALLS = new Table("completed_calls");
+
+  /** A table of ids. */
+  private record Table(String name) {
+    String create() {
+      return "CREATE TABLE " + name + " (id VARCHAR(255) PRIMARY KEY)";
+    }
+
+    String insert() {
+      return "INSERT INTO " + name + " (id) VALUES (?)";
+    }
+
+    String select() {
+      return "SELECT id FROM " + name + " WHERE id = ?";
+    }
+  }
 
   /** Returns the code that stores a key, and runs {@code writes} only if it is new. */
   Snippet around(String writes, String key) {
     Optional<String> claim =
         switch (database.dialect()) {
-          case POSTGRESQL -> Optional.of(INSERT + " ON CONFLICT DO NOTHING");
-          case MYSQL -> Optional.of(INSERT.replace("INSERT", "INSERT IGNORE"));
+          case POSTGRESQL -> Optional.of(INBOX.insert() + " ON CONFLICT DO NOTHING");
+          case MYSQL -> Optional.of(INBOX.insert().replace("INSERT", "INSERT IGNORE"));
           case OTHER -> Optional.empty();
         };
     if (database.client() == SqlClient.OTHER) {
       return new Snippet(
           "sql",
           "-- Needs: "
-              + TABLE
+              + INBOX.create()
               + "\n"
               + claim
                   .map(sql -> sql + "; -- write only if this counts a row")
-                  .orElse(SELECT + "; -- go on only if this finds nothing\n" + INSERT + ";"));
+                  .orElse(
+                      INBOX.select()
+                          + "; -- go on only if this finds nothing\n"
+                          + INBOX.insert()
+                          + ";"));
     }
     return Snippet.java(
-        needs(TABLE)
+        needs(INBOX.create())
             + needsManager()
             + claim
                 .map(
@@ -50,7 +70,11 @@ record InboxCode(FixContext.Database database) {
                             .formatted(key, update(quoted(sql), "id"), writes))
                 .orElseGet(
                     () ->
-                        unlessKnown(key, update(quoted(INSERT), "id") + ";", "<" + writes + ">")));
+                        unlessKnown(
+                            INBOX,
+                            key,
+                            update(quoted(INBOX.insert()), "id") + ";",
+                            "<" + writes + ">")));
   }
 
   /**
@@ -62,8 +86,12 @@ record InboxCode(FixContext.Database database) {
         .map(
             any ->
                 Snippet.java(
-                    needs(TABLE)
-                        + unlessKnown(key, "<" + call + ">", update(quoted(INSERT), "id") + ";")));
+                    needs(CALLS.create())
+                        + unlessKnown(
+                            CALLS,
+                            key,
+                            "<" + call + ">",
+                            update(quoted(CALLS.insert()), "id") + ";")));
   }
 
   /** Returns the code that decides once, and sends the stored outcome in each attempt. */
@@ -73,7 +101,7 @@ record InboxCode(FixContext.Database database) {
             any ->
                 Snippet.java(
                     needs(
-                            "CREATE TABLE outcomes (id VARCHAR(255) PRIMARY KEY, outcome VARCHAR(255))")
+                            "CREATE TABLE kafka_outcomes (id VARCHAR(255) PRIMARY KEY, outcome VARCHAR(255))")
                         + needsManager()
                         + """
         String id = %s;
@@ -84,9 +112,10 @@ record InboxCode(FixContext.Database database) {
         """
                             .formatted(
                                 key,
-                                list("SELECT outcome FROM outcomes WHERE id = ?"),
+                                list("SELECT outcome FROM kafka_outcomes WHERE id = ?"),
                                 update(
-                                    quoted("INSERT INTO outcomes (id, outcome) VALUES (?, ?)"),
+                                    quoted(
+                                        "INSERT INTO kafka_outcomes (id, outcome) VALUES (?, ?)"),
                                     "id",
                                     "outcome"))));
   }
@@ -95,7 +124,7 @@ record InboxCode(FixContext.Database database) {
     return Optional.of(database.client()).filter(client -> client != SqlClient.OTHER);
   }
 
-  private String unlessKnown(String key, String first, String second) {
+  private String unlessKnown(Table table, String key, String first, String second) {
     return """
         String id = %s;
         if (%s.isEmpty()) {
@@ -103,7 +132,7 @@ record InboxCode(FixContext.Database database) {
           %s
         }
         """
-        .formatted(key, list(SELECT), first, second);
+        .formatted(key, list(table.select()), first, second);
   }
 
   private String needs(String table) {

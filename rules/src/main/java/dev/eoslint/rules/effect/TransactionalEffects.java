@@ -139,7 +139,7 @@ public record TransactionalEffects(RepeatedEffects wording) {
                         .withWhy("%s, and %s.".formatted(wording.cause(), found.description())),
                     effect,
                     effect.evidence()))
-        .map(problem -> fixes.besideCheck(effect).addTo(problem));
+        .map(problem -> fixes.besideCheck(effect, flaw).addTo(problem));
   }
 
   private Optional<Problem> unproven(Effect effect, EffectFixes fixes) {

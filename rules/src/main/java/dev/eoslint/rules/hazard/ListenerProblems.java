@@ -152,7 +152,7 @@ public final class ListenerProblems {
             "The offset commits with whatever was sent before the failure, and nothing is retried.",
             "Let the exception abort the transaction, and deal with the record after that.")
         .at(failure)
-        .withRelated(failure.failingCall(), "sends in the transaction");
+        .withRelated(failure.failingCall(), "runs in the transaction");
   }
 
   private static Problem acknowledgedEarly(ProvenHarm ack) {

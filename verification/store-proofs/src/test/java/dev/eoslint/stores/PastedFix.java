@@ -55,9 +55,7 @@ final class PastedFix {
         changes.put("beans", needs.group(4));
       }
       changes.put("fields", fields);
-      changes.put(
-          "schema",
-          parts.text("schema").replaceAll(".*processed_events.*\\n", "") + needs.group(3) + ";");
+      changes.put("schema", parts.text("schema") + needs.group(3) + ";");
       code = code.substring(needs.end());
     }
     MANAGER.matcher(finding.fix()).results().forEach(name -> changes.put("manager", name.group(1)));

@@ -117,7 +117,10 @@ record EventIds(MethodSymbol entry, boolean copiesRecord) {
                             .stream()),
             variables.stream()
                 .filter(
-                    each -> !copiesRecord && scope.resolve(each.type()).simpleName().equals(RECORD))
+                    each ->
+                        !copiesRecord
+                            && Set.of(RECORD, "ConsumerRecordMetadata")
+                                .contains(scope.resolve(each.type()).simpleName()))
                 .map(
                     each ->
                         "%1$s.topic() + \"-\" + %1$s.partition() + \"-\" + %1$s.offset()"

@@ -80,7 +80,15 @@ record FixSurvey(FlowCode code, StoreSetup stores) {
         ids.inEntry(placeInEntry(first)),
         relational.stream()
             .findFirst()
-            .or(() -> work.stream().findFirst().filter(any -> changesEntity()))
+            .or(
+                () ->
+                    work.stream()
+                        .findFirst()
+                        .filter(
+                            any ->
+                                changesEntity()
+                                    || (!calls.isEmpty()
+                                        && stores.dialect() != FixContext.SqlDialect.OTHER)))
             .map(access -> database(entry, access)),
         List.copyOf(calls.values()));
   }

@@ -387,7 +387,9 @@ final class WrittenEntity {
    * table.
    */
   private boolean namesRowThatNothingMakes() {
-    return identifier().isOfRecord()
+    return !isNew()
+        && !identifier().parts().contains(Origin.STORED)
+        && identifier().isOfRecord()
         && type.filter(own -> new RowMakers(own, table(), invocation).isOnlyOne()).isPresent();
   }
 

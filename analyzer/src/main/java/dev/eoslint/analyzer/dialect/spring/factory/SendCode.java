@@ -39,7 +39,9 @@ record SendCode(String template, String send, boolean isStatement) {
     return call.arguments().stream().allMatch(Expression.Name.class::isInstance)
             && names.length() <= MAX_ARGUMENTS_LENGTH
         ? names
-        : "<arguments>";
+        : call.arguments().stream().anyMatch(Expression.Call.class::isInstance)
+            ? "<arguments, computed outside the lambda>"
+            : "<arguments>";
   }
 
   private static Optional<String> nameOf(Expression expression) {
