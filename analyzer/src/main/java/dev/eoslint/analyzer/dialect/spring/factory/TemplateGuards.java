@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 /** Finds the code that adapts to whether a template is transactional, or lifts its requirement. */
 record TemplateGuards(SpringBeans beans) {
   private static final Set<String> SENDS = Set.of("send", "sendDefault", "executeInTransaction");
+  private static final Set<String> OF_THREAD = Set.of("inTransaction", "isActualTransactionActive");
   private static final String ALLOW = "setAllowNonTransactional";
 
   /** Returns whether the code may let a template send outside a transaction. */
@@ -49,7 +50,7 @@ record TemplateGuards(SpringBeans beans) {
                                 .anyMatch(
                                     asked ->
                                         !isOnlyLogged(asked, type)
-                                            && reaches(asked, type.declaration(), frame))));
+                                            && reaches(query, asked, type.declaration(), frame))));
   }
 
   private static Stream<Expression> uses(String method, TypeDeclaration type) {
@@ -61,12 +62,24 @@ record TemplateGuards(SpringBeans beans) {
                         && reference.name().equals(method)));
   }
 
-  /** A method that sends asks for itself. Any other may pass the answer on. */
-  private static boolean reaches(Site asked, TypeDeclaration type, Frame frame) {
+  /**
+   * Returns whether an answer may get to a frame. A method that sends asks for itself, and so does
+   * one that asks about its own thread and returns no flag.
+   */
+  private static boolean reaches(String query, Site asked, TypeDeclaration type, Frame frame) {
     return frame.entered().stream().anyMatch(method -> method.declaration().site().contains(asked))
         || type.methods().stream()
             .filter(method -> method.site().contains(asked))
-            .allMatch(method -> Collections.disjoint(CalledNames.in(method), SENDS));
+            .allMatch(
+                method ->
+                    Collections.disjoint(CalledNames.in(method), SENDS)
+                        && (!OF_THREAD.contains(query)
+                            || method.returnType().simpleName().equalsIgnoreCase("boolean")
+                            || frame.entered().stream()
+                                .anyMatch(
+                                    caller ->
+                                        CalledNames.in(caller.declaration())
+                                            .contains(method.name()))));
   }
 
   private static boolean isOnlyLogged(Site asked, TypeSymbol symbol) {

@@ -21,7 +21,6 @@ import dev.eoslint.analyzer.facts.Transactions;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.TreeWalk;
-import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Copies;
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.Explanation;
@@ -341,7 +340,7 @@ public final class TransactionRequirements implements CallObserver {
     }
     return send.frame().entered().stream()
         .limit(1)
-        .flatMap(TransactionRequirements::entriesOf)
+        .flatMap(this::entriesOf)
         .findFirst()
         .map(entry -> new Caller(entry, Optional.empty()));
   }
@@ -381,16 +380,15 @@ public final class TransactionRequirements implements CallObserver {
         .orElse(advice);
   }
 
-  /** Returns what shows that Spring itself calls {@code method}. */
-  private static Stream<Site> entriesOf(MethodSymbol method) {
+  /** Returns what shows that Spring itself calls {@code method}, or its direct caller. */
+  private Stream<Site> entriesOf(MethodSymbol method) {
     if (method.declaration().name().equals("run")
         && method.declaration().parameters().size() == 1
         && method.owner().superTypeNames().stream().anyMatch(RUNNERS::contains)) {
       return Stream.of(method.declaration().nameSite());
     }
-    return method.declaration().annotations().stream()
-        .filter(annotation -> LibraryName.ENTRY_POINT_ANNOTATION.matches(annotation.simpleName()))
-        .map(Annotation::site);
+    List<Site> own = OuterEntryPoints.annotationsOn(method).toList();
+    return own.isEmpty() ? new OuterEntryPoints(beans).calling(method) : own.stream();
   }
 
   private Optional<SpringProperty> property(String name) {
