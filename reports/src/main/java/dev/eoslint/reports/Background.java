@@ -7,7 +7,9 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.RelatedSite;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 
 /** The steps, calls and related places that a message prints. */
@@ -27,6 +29,9 @@ record Background(Counterexample steps, List<RelatedSite> calls, List<RelatedSit
     List<RelatedSite> related = new ArrayList<>(finding.related());
     related.removeIf(
         place -> group.places().stream().anyMatch(each -> each.site().equals(place.site())));
+    Map<String, Integer> alike = new HashMap<>();
+    related.removeIf(
+        place -> alike.merge(place.label(), 1, Integer::sum) > FindingGroup.LISTED_PLACES);
     if (!steps.isEmpty()
         && !retryAddsNoPlace(steps, related)
         && !onlyHandlesAFault(steps, finding.site())) {

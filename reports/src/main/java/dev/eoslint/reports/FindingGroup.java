@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 record FindingGroup(List<Finding> members) {
 
   /** How many places a message lists before it counts the rest. */
-  private static final int LISTED_PLACES = 4;
+  static final int LISTED_PLACES = 4;
 
   /** A fix, and the members that it is for. */
   record Fix(String text, Optional<Remedy.Snippet> snippet, List<Finding> members) {}

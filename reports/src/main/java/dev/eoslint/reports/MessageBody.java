@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 
 /** The lines below the heading of a message in a console or build log. They end with the fix. */
 final class MessageBody {
+  private static final int SHOWN_SNIPPETS = 2;
 
   /**
    * What differs between a console and Maven's log.
@@ -145,13 +146,20 @@ final class MessageBody {
     String scope = oneOfSeveral ? group.scopeOf(members) + " " : "";
     List<Paragraph> paragraphs = new ArrayList<>();
     paragraphs.add(Paragraph.always(labeled("fix", scope + alike.get(0).text())));
-    for (FindingGroup.Fix fix : alike) {
+    for (FindingGroup.Fix fix : alike.stream().limit(SHOWN_SNIPPETS).toList()) {
       if (fix.snippet().isPresent()) {
         if (alike.size() > 1) {
           paragraphs.add(Paragraph.always(note(group.scopeOf(fix.members()))));
         }
         paragraphs.add(code(fix.snippet().get()));
       }
+    }
+    if (alike.size() > SHOWN_SNIPPETS) {
+      paragraphs.add(
+          Paragraph.always(
+              note(
+                  "%s shows the code for the other places."
+                      .formatted(layout.commands().verbose()))));
     }
     return paragraphs;
   }

@@ -148,6 +148,8 @@ final class SpringSnippetsTest {
         }
         """);
     assertThat(project.failing()).containsExactly(MISMATCH);
+    assertThat(only(MISMATCH).related())
+        .anyMatch(place -> place.site().file().endsWith("Members.java"));
 
     insert("beans", codeOf(MISMATCH));
 

@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.checker.machine.RunEvent;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.model.Counterexample;
 import dev.eoslint.analyzer.model.Site;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -35,26 +36,39 @@ final class RetryStory {
           case OTHER_OUTCOME, OTHER_WRITE -> "another outcome is sent";
         };
     Step send = divergence.call();
-    return new Counterexample(
-        List.of(
-            new Counterexample.Step(ACTION, arrival, "the record arrives"),
-            new Counterexample.Step(ACTION, divergence.mark(), mark + " takes effect"),
-            new Counterexample.Step(FAULT, arrival, "the Kafka transaction aborts"),
-            new Counterexample.Step(RECOVERY, arrival, "the record arrives again"),
-            new Counterexample.Step(
-                ACTION,
-                divergence.check().site(),
-                names.of(divergence.check())
-                    + " meets what the first attempt has stored, so "
-                    + reaction),
-            new Counterexample.Step(
-                HARM,
-                send.site(),
-                names.of(send)
-                    + (!done.contains(send)
-                        ? " takes effect for a record that has succeeded"
-                        : divergence.kind() == Divergence.Kind.OTHER_OUTCOME
-                            ? " never takes effect with its first content"
-                            : " never takes effect"))));
+    List<Counterexample.Step> steps =
+        new ArrayList<>(
+            List.of(
+                new Counterexample.Step(ACTION, arrival, "the record arrives"),
+                new Counterexample.Step(ACTION, divergence.mark(), mark + " takes effect"),
+                new Counterexample.Step(FAULT, arrival, "the Kafka transaction aborts"),
+                new Counterexample.Step(RECOVERY, arrival, "the record arrives again"),
+                new Counterexample.Step(
+                    ACTION,
+                    divergence.check().site(),
+                    names.of(divergence.check())
+                        + " meets what the first attempt has stored, so "
+                        + reaction),
+                new Counterexample.Step(
+                    HARM,
+                    send.site(),
+                    names.of(send)
+                        + (!done.contains(send)
+                            ? " takes effect for a record that has succeeded"
+                            : divergence.kind() == Divergence.Kind.OTHER_OUTCOME
+                                ? " never takes effect with its first content"
+                                : " never takes effect"))));
+    History.counts(runs.retry().events(), 1).keySet().stream()
+        .filter(
+            step ->
+                step.action() instanceof Step.Send && !done.contains(step) && !step.equals(send))
+        .findFirst()
+        .ifPresent(
+            other ->
+                steps.add(
+                    steps.size() - 1,
+                    new Counterexample.Step(
+                        ACTION, other.site(), names.of(other) + " runs instead")));
+    return new Counterexample(steps);
   }
 }

@@ -10,14 +10,18 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
+import dev.eoslint.analyzer.rule.Remedy;
 import dev.eoslint.analyzer.rule.Remedy.Snippet;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.hazard.SendProblems;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -84,20 +88,44 @@ public final class TransactionManagerMismatch implements Rule {
    * reported.
    */
   private static Stream<Problem> ties(List<UnnamedManager> methods) {
-    Set<String> nearKafka =
+    Map<String, List<UnnamedManager>> byApplication = new TreeMap<>();
+    methods.forEach(
+        method ->
+            method
+                .tie()
+                .ifPresent(
+                    tie ->
+                        byApplication
+                            .computeIfAbsent(tie.application(), first -> new ArrayList<>())
+                            .add(method)));
+    return byApplication.values().stream().flatMap(TransactionManagerMismatch::tiesOfApplication);
+  }
+
+  private static Stream<Problem> tiesOfApplication(List<UnnamedManager> methods) {
+    boolean nearKafka = methods.stream().anyMatch(method -> method.tie().orElseThrow().followed());
+    List<UnnamedManager> reported =
         methods.stream()
-            .flatMap(method -> method.tie().stream())
-            .filter(Tie::followed)
-            .map(Tie::application)
-            .collect(Collectors.toSet());
-    return methods.stream()
-        .flatMap(
-            method ->
-                method
-                    .tie()
-                    .filter(tie -> tie.followed() || !nearKafka.contains(tie.application()))
-                    .map(tie -> ambiguous(method.site(), tie))
-                    .stream());
+            .filter(method -> method.tie().orElseThrow().followed() == nearKafka)
+            .toList();
+    TreeSet<Site> sites =
+        reported.stream().map(UnnamedManager::site).collect(Collectors.toCollection(TreeSet::new));
+    List<Site> others =
+        methods.stream()
+            .map(UnnamedManager::site)
+            .filter(site -> !sites.contains(site))
+            .sorted()
+            .toList();
+    return reported.stream()
+        .map(
+            method -> {
+              Tie tie = method.tie().orElseThrow();
+              Problem problem = ambiguous(method.site(), tie);
+              for (Site other : method.site().equals(sites.first()) ? others : List.<Site>of()) {
+                problem = problem.withRelated(other, "throws too");
+              }
+              return problem.printedUnder(
+                  new Remedy.Cause(tie.databaseManager().orElse(sites.first()), problem.message()));
+            });
   }
 
   /** One primary bean settles all annotations of a module. */

@@ -1,6 +1,7 @@
 package dev.eoslint.rules.effect;
 
 import dev.eoslint.analyzer.model.Action;
+import dev.eoslint.analyzer.model.Counterexample;
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.FailureDomain;
@@ -52,7 +53,7 @@ public final class DuplicateCheckSkipsSend implements Rule {
             ProvenHarm.Kind.RETRY_THROWS,
             ProvenHarm.Kind.OTHER_OUTCOME)
         .problems(harm -> inPipelines(harm, application)).stream()
-            .map(problem -> withCode(problem, application))
+            .map(problem -> withCode(withOtherSend(problem, application), application))
             .toList();
   }
 
@@ -89,6 +90,22 @@ public final class DuplicateCheckSkipsSend implements Rule {
                                 ? inbox.forOutcome()
                                 : inbox.forThrowingRetry()))
         .map(advice -> advice.addTo(problem))
+        .orElse(problem);
+  }
+
+  /** Points at the send that the retry makes in place of the reported one. */
+  private static Problem withOtherSend(Problem problem, KafkaApplication application) {
+    return problem.counterexample().steps().stream()
+        .dropWhile(step -> step.kind() != Counterexample.Kind.RECOVERY)
+        .map(Counterexample.Step::site)
+        .filter(
+            site ->
+                !site.equals(problem.site())
+                    && application.flows().stream()
+                        .flatMap(flow -> flow.outputs().stream())
+                        .anyMatch(output -> output.site().equals(site)))
+        .findFirst()
+        .map(send -> problem.withRelated(send, "the retry sends this"))
         .orElse(problem);
   }
 

@@ -85,7 +85,8 @@ record InboxAdvice(EventKey key, KafkaApplication application) {
             swallowed
                 ? text + " Rethrow its failure, or the call is lost."
                 : code.isPresent() ? text : text + " " + key.choice(call))
-        .showing(code);
+        .showing(code)
+        .under(key.cause("repeats %s in a retry".formatted(call.kind().phrase())));
   }
 
   private Advice check(String guarded) {

@@ -8,18 +8,22 @@ import dev.eoslint.analyzer.model.ProducerCall;
 import dev.eoslint.analyzer.model.ProducerState;
 import dev.eoslint.analyzer.model.Proof;
 import dev.eoslint.analyzer.model.SettingResolver;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
+import dev.eoslint.analyzer.rule.Remedy;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.hazard.HazardText;
 import dev.eoslint.rules.hazard.SendProblems;
 import dev.eoslint.rules.setting.Keys;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -52,7 +56,15 @@ public final class SendOutsideTransaction implements Rule {
             SendProblems.stray(application, DeliveryHazard.StraySend.Reason.OTHER_THREAD),
             application
                 .hazards(DeliveryHazard.SendWithoutTransaction.class)
-                .map(SendOutsideTransaction::ofTemplate))
+                .map(SendOutsideTransaction::ofTemplate)
+                .collect(
+                    Collectors.groupingBy(
+                        each -> List.of(each.site().file(), each.fix()),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
+                .values()
+                .stream()
+                .flatMap(SendOutsideTransaction::asOneMessage))
         .flatMap(Function.identity())
         .toList();
   }
@@ -97,6 +109,12 @@ public final class SendOutsideTransaction implements Rule {
               ready.since(), "no transaction is open after %s()".formatted(ready.by().method()));
     }
     return problem.withPath(call.path());
+  }
+
+  /** Has the sends of one file that need the same change printed together. */
+  private static Stream<Problem> asOneMessage(List<Problem> alike) {
+    Site first = alike.stream().map(Problem::site).min(Site::compareTo).orElseThrow();
+    return alike.stream().map(each -> each.printedUnder(new Remedy.Cause(first, each.message())));
   }
 
   private static Problem ofTemplate(DeliveryHazard.SendWithoutTransaction send) {

@@ -33,7 +33,7 @@ record EventIds(MethodSymbol entry, boolean copiesRecord) {
 
   /**
    * Returns the expression in a method that the entry calls at {@code place}. Only a parameter of a
-   * received type counts, since another may be an outgoing event with an id of its own.
+   * received type counts, since another may be an outgoing event, or its id.
    */
   Optional<String> inCallee(MethodSymbol callee, Site place) {
     Set<String> received =
@@ -46,8 +46,8 @@ record EventIds(MethodSymbol entry, boolean copiesRecord) {
         callee.declaration().parameters().stream()
             .filter(
                 each ->
-                    isId(each.name())
-                        || received.contains(callee.owner().resolve(each.type()).name()))
+                    !isId(each.name())
+                        && received.contains(callee.owner().resolve(each.type()).name()))
             .toList(),
         callee.owner());
   }
