@@ -47,10 +47,7 @@ record InboxAdvice(EventKey key, KafkaApplication application) {
     return Advice.of(
             "%s store the outcome under the event id together with the writes. For a known id, skip them and send the stored outcome again."
                 .formatted(transaction()))
-        .showing(
-            code()
-                .flatMap(code -> code.keepingOutcome(key.inEntry()))
-                .map(this::withoutExceptions));
+        .showing(code().flatMap(code -> code.keepingOutcome(key.inEntry(), catchesExceptions())));
   }
 
   /** Returns the advice for a call that no receiver deduplicates, such as a mail. */
@@ -103,14 +100,19 @@ record InboxAdvice(EventKey key, KafkaApplication application) {
 
   /** Returns the start of a sentence that says where the mark and the writes commit together. */
   private String transaction() {
-    if (key.context().calls().stream().anyMatch(call -> WITHOUT_KEY.contains(call.effect().kind()))
-        && key.context()
+    Optional<String> outside =
+        key.context()
             .database()
-            .filter(known -> !known.inTransaction() && known.manager().isPresent())
-            .isPresent()) {
+            .filter(known -> !known.inTransaction())
+            .flatMap(FixContext.Database::manager)
+            .map(manager -> manager.bean());
+    if (outside.isPresent()
+        && key.context().calls().stream()
+            .anyMatch(call -> WITHOUT_KEY.contains(call.effect().kind()))) {
       // One around the listener would hold the writes back until after the call, whose mark a
       // failed write would then undo.
-      return "In a @Transactional method of another bean, which returns before any mail or notice is sent,";
+      return "In another bean's @Transactional(\"%s\") method that returns before any mail or notice,"
+          .formatted(outside.get());
     }
     return key.flow()
         .flatMap(
@@ -153,18 +155,6 @@ record InboxAdvice(EventKey key, KafkaApplication application) {
     return others.isEmpty()
         ? code
         : new Snippet(code.language(), code.text() + "\n/* Do the same in " + others + " */");
-  }
-
-  /**
-   * Adds a caveat if the listener catches exceptions, since Spring cannot commit an outcome after
-   * one.
-   */
-  private Snippet withoutExceptions(Snippet code) {
-    return catchesExceptions()
-        ? Snippet.java(
-            code.text()
-                + " // return a refusal, since an exception from a @Transactional method rolls back")
-        : code;
   }
 
   private static Stream<Site> unguardedWritesOf(Flow flow) {

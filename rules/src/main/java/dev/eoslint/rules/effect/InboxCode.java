@@ -94,8 +94,13 @@ record InboxCode(FixContext.Database database) {
                             update(quoted(CALLS.insert()), "id") + ";")));
   }
 
-  /** Returns the code that decides once, and sends the stored outcome in each attempt. */
-  Optional<Snippet> keepingOutcome(String key) {
+  /**
+   * Returns the code that decides once, and sends the stored outcome in each attempt.
+   *
+   * @param refusesByException whether to add that Spring cannot commit an outcome after an
+   *     exception
+   */
+  Optional<Snippet> keepingOutcome(String key, boolean refusesByException) {
     return inJava()
         .map(
             any ->
@@ -106,13 +111,16 @@ record InboxCode(FixContext.Database database) {
                         + """
         String id = %s;
         List<?> known = %s;
-        String outcome = known.isEmpty() ? <check, write and return the outcome> : (String) known.get(0);
+        String outcome = known.isEmpty() ? <check, write and return the outcome> : (String) known.get(0);%s
         if (known.isEmpty()) %s;
         <send the outcome>
         """
                             .formatted(
                                 key,
                                 list("SELECT outcome FROM kafka_outcomes WHERE id = ?"),
+                                refusesByException
+                                    ? " // return a rejection too: throwing it rolls back"
+                                    : "",
                                 update(
                                     quoted(
                                         "INSERT INTO kafka_outcomes (id, outcome) VALUES (?, ?)"),

@@ -174,7 +174,7 @@ public final class HarmTexts {
           at(
               harm,
               "A retry publishes a different outcome than the first attempt.",
-              "The store commits before Kafka. After an abort, the retry sees the changed data, so consumers get an outcome that contradicts the store.",
+              "The store commits before Kafka. After an abort, the retry sees the changed data, so consumers get an outcome that contradicts it.",
               "Store the outcome under the event's id with the writes. If that id is known, skip the writes and send the stored outcome again.",
               "finds the data of the first attempt");
       case SHARED_KEY ->
