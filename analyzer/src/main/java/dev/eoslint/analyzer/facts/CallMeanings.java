@@ -22,6 +22,7 @@ public final class CallMeanings {
   private final Map<Place, Supplier<Optional<Check>>> checks = new HashMap<>();
   private final Map<Place, Supplier<Write>> writes = new HashMap<>();
   private final Map<Place, String> databases = new HashMap<>();
+  private final Set<Place> rollbackOnly = new LinkedHashSet<>();
   private final Set<Place> undeclaredKeys = new LinkedHashSet<>();
   private final Set<Place> untracedKeys = new LinkedHashSet<>();
   private final Set<Site> partlyChanged = new LinkedHashSet<>();
@@ -159,6 +160,15 @@ public final class CallMeanings {
 
   public List<UnsavedChange> unsavedChanges() {
     return unsaved.values().stream().flatMap(change -> change.get().stream()).toList();
+  }
+
+  /** Says that a failure of {@code write} keeps its transaction from committing. */
+  public void marksRollbackOnly(Place write) {
+    rollbackOnly.add(write);
+  }
+
+  public boolean marksRollbackOnlyAt(Place place) {
+    return rollbackOnly.contains(place);
   }
 
   /** Says which of several relational databases a call goes to. */

@@ -73,7 +73,12 @@ final class Stores {
         rows.size() > 1 || call.method().endsWith("Batch") ? all.records() : machine.recordsOf(all);
     machine.run.operands.put(
         List.of(step, records), all.symbol() + machine.heap.changesFor(records));
-    machine.mayThrow(Fault.Kind.THROWS, step, records, access.failures());
+    try {
+      machine.mayThrow(Fault.Kind.THROWS, step, records, access.failures());
+    } catch (Thrown outage) {
+      transaction.ifPresent(open -> open.doomed |= access.marksRollbackOnly());
+      throw outage;
+    }
     if (access.relational() && (call.method().equals("delete") || call.method().equals("remove"))) {
       machine.missingRows.use(call.argument(0), "IllegalArgumentException");
     }

@@ -156,6 +156,7 @@ public record Step(Site site, List<CallStep> path, String name, boolean lazy, Ac
    * @param returnsStatus whether an error status is only returned, as by {@code HttpClient.send}
    * @param check what its result tells of a store
    * @param write how it changes what checks find
+   * @param marksRollbackOnly whether its transaction can no longer commit once it has failed
    */
   public record Access(
       String noun,
@@ -165,10 +166,35 @@ public record Step(Site site, List<CallStep> path, String name, boolean lazy, Ac
       List<String> failures,
       boolean returnsStatus,
       @Nullable Check check,
-      @Nullable Write write)
+      @Nullable Write write,
+      boolean marksRollbackOnly)
       implements Action {
+
+    /** Creates an access whose failure leaves its transaction usable. */
+    public Access(
+        String noun,
+        Repetition repetition,
+        boolean relational,
+        String database,
+        List<String> failures,
+        boolean returnsStatus,
+        @Nullable Check check,
+        @Nullable Write write) {
+      this(
+          noun,
+          repetition,
+          relational,
+          database,
+          failures,
+          returnsStatus,
+          check,
+          write,
+          /* marksRollbackOnly= */ false);
+    }
+
     public Access returningStatus() {
-      return new Access(noun, repetition, relational, database, failures, true, check, write);
+      return new Access(
+          noun, repetition, relational, database, failures, true, check, write, marksRollbackOnly);
     }
   }
 

@@ -163,7 +163,9 @@ public final class Accesses {
                             known.returned(),
                             known.selection()))
                 .orElse(null),
-            write.orElse(null));
+            write.orElse(null),
+            // The write of a setter fails in the flush, and so takes the commit with it.
+            meanings.marksRollbackOnlyAt(place) || write.filter(Step.Write::bySetter).isPresent());
     return Optional.of(new CallActions.Meaning(name, access, event));
   }
 

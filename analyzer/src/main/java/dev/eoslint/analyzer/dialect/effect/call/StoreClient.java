@@ -86,6 +86,11 @@ public enum StoreClient {
         .anyMatch(method -> method.owner().declaration().annotation("Repository").isPresent());
   }
 
+  /** Returns whether a failed {@code write} marks the transaction around it for rollback. */
+  public boolean marksRollbackOnly(Invocation write) {
+    return aftermath(write) == Aftermath.ROLLBACK_ONLY;
+  }
+
   private Aftermath aftermath(Invocation write) {
     if (annotationsOf(write, "Transactional")
         .anyMatch(own -> own.member("propagation").isPresent())) {

@@ -123,6 +123,11 @@ public final class StoreLog implements CallObserver {
     tell(CallMeanings::losesId, save);
   }
 
+  /** Says that a failure of {@code write} keeps its transaction from committing. */
+  public static void marksRollbackOnly(Invocation write) {
+    tell(CallMeanings::marksRollbackOnly, write);
+  }
+
   static void insertsUnchecked(CallMeanings.UncheckedInsert how, Invocation insert) {
     tell((meanings, place) -> meanings.insertsUnchecked(place, how), insert);
   }

@@ -294,6 +294,9 @@ public final class EntityWrites implements ThirdPartySemantics {
         StoreLog.doubtsKey(invocation);
       }
     }
+    if (target.waits().isEmpty() && written.client().marksRollbackOnly(invocation)) {
+      StoreLog.marksRollbackOnly(invocation);
+    }
     written.assignIdentifier();
     return returned;
   }

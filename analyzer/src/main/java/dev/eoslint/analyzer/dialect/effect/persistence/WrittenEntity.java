@@ -87,6 +87,10 @@ final class WrittenEntity {
         .meeting(mapping.client().conflict(otherKey(), invocation));
   }
 
+  StoreClient client() {
+    return mapping.client();
+  }
+
   /**
    * Returns whether this run has saved the object. A handler may run before a save in its {@code
    * try}.
