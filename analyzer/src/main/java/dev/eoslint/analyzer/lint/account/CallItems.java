@@ -164,7 +164,15 @@ record CallItems(MainFindings findings, Objections objections) {
     return "'%s' is guarded: %s.".formatted(effect.call(), guard.description());
   }
 
+  /**
+   * Returns the item of a call that its verdict doubts. One that a repeat is known to duplicate
+   * gets no entry to paste that would hide it.
+   */
   private static CheckedItem disputed(Effect effect, Site site, Objections.Objection objection) {
+    if (objection.remedy().isPresent()
+        && effect.repetition() == Effect.Repetition.ADDS_ANOTHER_EFFECT) {
+      return Items.EFFECTS.notChecked(site, objection.reason(), objection.remedy().get());
+    }
     return Items.EFFECTS.notChecked(
         site,
         objection.reason(),
