@@ -34,10 +34,11 @@ enum Likeness {
                 || (each instanceof Ingredient.Type && !entities.contains(each));
     Set<Ingredient> before = select(first, telling);
     Set<Ingredient> after = select(again, telling);
-    if (hasOtherTopic(first, again)
-        || hasOtherConstant(first, again)
-        || (!before.containsAll(after) && !after.containsAll(before))) {
+    if (hasOtherTopic(first, again) || hasOtherConstant(first, again)) {
       return DIFFERENT;
+    } else if (!before.containsAll(after) && !after.containsAll(before)) {
+      // An undecided choice shows the constants of both its arms.
+      return again.ingredients().contains(new Ingredient.Undecided()) ? UNKNOWN : DIFFERENT;
     } else if (tellsEarlierValue(first, again, stored)) {
       // Another send may take that value from where the first run has kept it.
       return first.send().equals(again.send()) || select(again, Likeness::isStored).isEmpty()

@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.checker.program.Op;
 import dev.eoslint.analyzer.checker.value.Aggregate;
 import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.Failure;
+import dev.eoslint.analyzer.checker.value.Ingredient;
 import dev.eoslint.analyzer.checker.value.PendingResult;
 import dev.eoslint.analyzer.checker.value.Thrown;
 import dev.eoslint.analyzer.checker.value.Val;
@@ -206,7 +207,8 @@ final class Evaluator {
         && number.origin() != Val.Origin.CONSTANT) {
       return other;
     }
-    return Data.of("either", condition.calculated(), one, other).with(Data.PERHAPS);
+    Data both = Data.of("either", condition.calculated(), one, other).with(Data.PERHAPS);
+    return condition.is(Data.STALE) ? both.adding(new Ingredient.Undecided()) : both;
   }
 
   /** Of two results, the one that is not empty leads to the work that is to be searched. */

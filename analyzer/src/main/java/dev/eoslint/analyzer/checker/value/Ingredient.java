@@ -35,6 +35,9 @@ public interface Ingredient {
   /** A column with the value that it had before the record's first delivery. */
   record Column(String store, String name) implements Ingredient {}
 
+  /** A choice between values that depends on stored state, and that was not decided. */
+  record Undecided() implements Ingredient {}
+
   /** A value whose class is an ingredient of what is made of it. */
   interface Typed {
     Type type();
