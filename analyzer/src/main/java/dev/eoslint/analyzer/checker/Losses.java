@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.checker.machine.RunEvent;
 import dev.eoslint.analyzer.checker.machine.RunEvent.Detail;
 import dev.eoslint.analyzer.checker.machine.RunEvent.Kind;
 import dev.eoslint.analyzer.checker.machine.Scenario;
+import dev.eoslint.analyzer.checker.machine.StoredColumns;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.model.Site;
 import java.util.HashMap;
@@ -55,7 +56,11 @@ final class Losses {
             .filter(
                 step -> !counts.containsKey(step) || lacksRound(step, record, expected, history))
             .toList();
-    if (missing.isEmpty() || isFailureRecorded(record, history)) {
+    if (missing.isEmpty()) {
+      return List.of();
+    } else if (isMarkedAsSent(record, missing, history)) {
+      return missing.stream().filter(step -> step.action() instanceof Step.Send).toList();
+    } else if (isFailureRecorded(record, history)) {
       return List.of();
     }
     List<RunEvent> extra = extraWork(record, expected, history);
@@ -69,6 +74,23 @@ final class Losses {
                     .orElse(step))
         .distinct()
         .toList();
+  }
+
+  /**
+   * Returns whether a relay may answer a failed send by only storing the status of a sent row,
+   * which keeps nothing.
+   */
+  private boolean isMarkedAsSent(int record, List<Step> missing, History history) {
+    return runner.isRelay()
+        && Integer.bitCount(record) == 1
+        && missing.stream()
+            .anyMatch(step -> step.action() instanceof Step.Send && failed.contains(step))
+        && History.counts(history.events(), record).keySet().stream().filter(Step::isWork).count()
+            == 1
+        && StoredColumns.mayHaveConstantsOf(
+            runner.run(scenario.withoutFaults()).state(),
+            run.state(),
+            Integer.numberOfTrailingZeros(record));
   }
 
   /**

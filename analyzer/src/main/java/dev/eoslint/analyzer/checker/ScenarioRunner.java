@@ -119,6 +119,10 @@ final class ScenarioRunner {
     return consumes() && program.container().filter(it -> !it.batch()).isPresent();
   }
 
+  boolean isRelay() {
+    return program.container().filter(it -> it.commit() == Container.Commit.SCHEDULE).isPresent();
+  }
+
   boolean containerGivesUp() {
     return program.container().filter(Container::givesUp).isPresent();
   }

@@ -109,7 +109,7 @@ final class EvidenceIndex {
   private static Optional<EvidenceClass> of(DeliveryHazard.ProvenHarm harm) {
     return switch (harm.kind()) {
       case UNSAVED_CHANGE -> Optional.of(EvidenceClass.UNCONFIRMED);
-      case UNCONFIRMED_SEND, UNOBSERVED_SEND ->
+      case UNCONFIRMED_SEND, UNOBSERVED_SEND, MARKED_UNSENT ->
           Optional.of(
               harm.counterexample().isEmpty()
                   ? EvidenceClass.UNCONFIRMED

@@ -278,7 +278,12 @@ public sealed interface DeliveryHazard {
       /** The work of a record waits in a punctuator that was scheduled for it. */
       PUNCTUATOR,
       /** The record is skipped if a lock or permit is not free. */
-      REFUSED
+      REFUSED,
+      /**
+       * A sender marks its work as done although the send may have failed, and a later run skips
+       * it.
+       */
+      MARKED_UNSENT
     }
   }
 
@@ -296,7 +301,9 @@ public sealed interface DeliveryHazard {
     public enum Behavior {
       DROPS_AFTER_RETRIES,
       SKIPS_FENCED_RECORDS,
-      LEAVES_RECOVERED_OFFSET
+      LEAVES_RECOVERED_OFFSET,
+      /** Rollbacks get past the error handler or the retry topics to the default processor. */
+      DROPS_AFTER_ROLLBACKS
     }
   }
 

@@ -55,7 +55,10 @@ public final class UncheckedSend implements Rule {
   public List<Problem> judge(KafkaApplication application) {
     ProvenHarms harms =
         new ProvenHarms(
-            application, ProvenHarm.Kind.UNCONFIRMED_SEND, ProvenHarm.Kind.UNOBSERVED_SEND);
+            application,
+            ProvenHarm.Kind.UNCONFIRMED_SEND,
+            ProvenHarm.Kind.UNOBSERVED_SEND,
+            ProvenHarm.Kind.MARKED_UNSENT);
     List<Problem> problems =
         new ArrayList<>(
             harms.problems(

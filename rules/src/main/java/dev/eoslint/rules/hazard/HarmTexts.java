@@ -148,6 +148,13 @@ public final class HarmTexts {
                   : "The method returns normally whether or not the record was sent, so nothing sends it again.",
               WAIT,
               "returns normally");
+      case MARKED_UNSENT ->
+          at(
+              harm,
+              send + " may be lost, since a later run of this query skips what is marked as done.",
+              "It can be marked as done although the send has failed or has not been made.",
+              "Mark it as done only after the send has succeeded. If that write is a lease that expires, or the record may be given up, suppress this finding.",
+              "marks it as done");
       case MARKED_EARLY ->
           at(
                   harm,

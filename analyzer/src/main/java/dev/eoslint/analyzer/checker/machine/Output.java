@@ -50,6 +50,13 @@ public record Output(Step send, Map<String, Object> constants, Set<Ingredient> i
     machine.run.outputs.add(new Output(send, constants, ingredients));
   }
 
+  /** Returns the literals that have flowed into a value. */
+  static Set<Ingredient> constantsIn(Data value) {
+    Set<Ingredient> leaves = leavesOf(value);
+    leaves.removeIf(each -> !(each instanceof Val.Literal));
+    return leaves;
+  }
+
   private static void addConstants(String path, Val value, int depth, Map<String, Object> found) {
     if (value instanceof Instance object) {
       found.put(path, object.type());

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.checker.machine.Durable.Row;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.checker.program.WriteDetails;
 import dev.eoslint.analyzer.checker.value.Data;
+import dev.eoslint.analyzer.checker.value.Ingredient;
 import dev.eoslint.analyzer.checker.value.Val;
 import dev.eoslint.analyzer.model.Site;
 import java.util.Comparator;
@@ -33,10 +34,16 @@ public final class StoredColumns {
    * A column that {@code write} has set.
    *
    * @param constant its value, if that is one
+   * @param possible the constants among which an undecided condition has chosen its value
    * @param filled whether its value is a time or a random one, and so not {@code null}
    * @param overwrites whether the write has changed a row that was there
    */
-  record Cell(Optional<Val> constant, boolean filled, boolean overwrites, Site write)
+  record Cell(
+      Optional<Val> constant,
+      Set<Ingredient> possible,
+      boolean filled,
+      boolean overwrites,
+      Site write)
       implements Val {}
 
   /** Returns the change that a write makes with its details and these fields of an entity. */
@@ -49,6 +56,9 @@ public final class StoredColumns {
                 WriteDetails.columnName(name),
                 new Cell(
                     Optional.of(value).filter(Val.Literal.class::isInstance),
+                    value instanceof Data either && either.is(Data.PERHAPS)
+                        ? Output.constantsIn(either)
+                        : Set.of(),
                     value instanceof Data data
                         && data.is(Data.LOAD | Data.RANDOM)
                         && !data.is(Data.PERHAPS),
@@ -60,7 +70,9 @@ public final class StoredColumns {
         .forEach(
             (name, value) ->
                 set.put(
-                    name, new Cell(value.map(StoredColumns::literal), false, overwrites, site)));
+                    name,
+                    new Cell(
+                        value.map(StoredColumns::literal), Set.of(), false, overwrites, site)));
     boolean replacesAll =
         set.containsKey(WriteDetails.ANY_COLUMN) || write.change() == Step.Change.DELETE;
     Durable.Key key = keyOf(write.store(), record);
@@ -152,8 +164,35 @@ public final class StoredColumns {
     return constantsOf(one, record).equals(constantsOf(other, record));
   }
 
+  /**
+   * Returns whether {@code usual} has a constant in some column of a record, and {@code state} may
+   * have each of those too.
+   */
+  public static boolean mayHaveConstantsOf(Durable usual, Durable state, int record) {
+    Map<List<String>, Optional<Val>> marks = constantsOf(usual, record);
+    marks.values().removeIf(Optional::isEmpty);
+    Map<List<String>, Cell> cells = cellsOf(state, record);
+    return !marks.isEmpty()
+        && marks.entrySet().stream()
+            .allMatch(
+                mark -> {
+                  Cell cell = cells.get(mark.getKey());
+                  return cell != null
+                      && (cell.constant.equals(mark.getValue())
+                          || cell.possible.stream()
+                              .anyMatch(mark.getValue().orElseThrow()::equals));
+                });
+  }
+
   private static Map<List<String>, Optional<Val>> constantsOf(Durable state, int record) {
     Map<List<String>, Optional<Val>> constants = new HashMap<>();
+    cellsOf(state, record).forEach((column, cell) -> constants.put(column, cell.constant));
+    return constants;
+  }
+
+  /** Returns the columns of a record, by store and name. */
+  private static Map<List<String>, Cell> cellsOf(Durable state, int record) {
+    Map<List<String>, Cell> cells = new HashMap<>();
     state
         .rows()
         .forEach(
@@ -162,10 +201,10 @@ public final class StoredColumns {
                     .forEach(
                         (name, value) -> {
                           if (key.record() == record && value instanceof Cell cell) {
-                            constants.put(List.of(key.store(), name), cell.constant);
+                            cells.put(List.of(key.store(), name), cell);
                           }
                         }));
-    return constants;
+    return cells;
   }
 
   static Durable.Key keyOf(String store, int record) {

@@ -149,7 +149,8 @@ record Harms(FlowCode code, Search search, FactCollector facts) {
     } else if (loss.role() == Programs.Role.RECOVERER) {
       return Kind.NOT_RECOVERED;
     } else if (code.onlyProduces() && loss.cause().loses()) {
-      return stake == Stake.SLIGHT ? Kind.UNOBSERVED_SEND : Kind.UNCONFIRMED_SEND;
+      Kind slight = loss.cause() == Cause.MARKED_EARLY ? Kind.MARKED_UNSENT : Kind.UNOBSERVED_SEND;
+      return stake == Stake.SLIGHT ? slight : Kind.UNCONFIRMED_SEND;
     } else if (loss.cause() == Cause.EARLY_COMMIT && code.isTransactional() && ofSend) {
       return Kind.UNPROCESSED;
     }
