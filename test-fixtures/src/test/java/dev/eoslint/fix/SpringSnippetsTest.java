@@ -201,6 +201,25 @@ final class SpringSnippetsTest {
         .startsWith("Rethrow the exception, and replace the error handler");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          @org.springframework.kafka.annotation.RetryableTopic | ''
+          '' | @Bean DefaultErrorHandler handler(KafkaTemplate<?, ?> kafka) { return new DefaultErrorHandler(new DeadLetterPublishingRecoverer(kafka)); }
+          """)
+  void processorKeepsWhatRollsBackPastTheHandler(String annotation, String handler)
+      throws IOException {
+    write(annotation + " " + LISTENER, SEND + ";");
+    insert("beans", handler);
+    assertThat(only(SKIPPED).message()).contains("10 rollbacks");
+
+    insert("beans", codeOf(SKIPPED));
+
+    assertThat(project.rules()).doesNotContain(SKIPPED);
+  }
+
   @Test
   void customizerStopsFencedContainer() throws IOException {
     write(LISTENER, SEND + ";");

@@ -67,7 +67,8 @@ public final class FailureSkippedThenCommitted implements Rule {
             .problems();
     return Stream.of(
             ListenerProblems.oncePerDefault(all, application),
-            ContainerDefaults.of(ContainerDefault.Behavior.DROPS_AFTER_RETRIES, application))
+            ContainerDefaults.of(ContainerDefault.Behavior.DROPS_AFTER_RETRIES, application),
+            ContainerDefaults.of(ContainerDefault.Behavior.DROPS_AFTER_ROLLBACKS, application))
         .flatMap(List::stream)
         .toList();
   }

@@ -33,7 +33,9 @@ public final class ContainerDefaults {
     // A factory that is not in the sources has no place, so its listeners share a cause.
     problem =
         hazard.site().equals(hazard.listener())
-            ? problem.withCause(List.of(ListenerProblems.applicationOf(flow), hazard.behavior()))
+            ? problem.withCause(
+                List.of(
+                    ListenerProblems.applicationOf(flow), flow.module().root(), hazard.behavior()))
             : problem.withRelated(hazard.listener(), "a listener with this default");
     if (!hazard.certain()) {
       return problem

@@ -23,6 +23,7 @@ import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.DeliveryHazard;
+import dev.eoslint.analyzer.model.DeliveryHazard.ContainerDefault.Behavior;
 import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Site;
@@ -124,7 +125,16 @@ public final class Deliveries {
     failures.state(flow, handling, container, handlers, at);
     flow.note(setters.gapsOf(container, handlers, beans, at));
     boolean lacksHandler = !handlers.any() && !mayHaveUnseenHandler(container, flow, at);
-    defaults.inspect(container, handlers, lacksHandler, flow, at);
+    Optional<Behavior> drop =
+        lacksHandler
+            ? Optional.of(Behavior.DROPS_AFTER_RETRIES)
+            : Optional.of(Behavior.DROPS_AFTER_ROLLBACKS)
+                .filter(
+                    any ->
+                        container.transactional()
+                            && !container.batches()
+                            && errorHandlers.leavesRollbacksToDefault(handlers));
+    defaults.inspect(container, handlers, drop, flow, at);
     if (settings.isSetUpElsewhere(container, mode)) {
       flow.note(
           Grounds.open(

@@ -98,6 +98,18 @@ record ErrorHandlers(SpringBeans beans, BeanFactory beanFactory, CommitSettings 
     return found(handler, handler.isPresent() || ambiguous, at);
   }
 
+  /**
+   * Returns whether the handler retries or keeps failed records inside the transaction, and no code
+   * names a processor for those that roll back.
+   */
+  boolean leavesRollbacksToDefault(Found handlers) {
+    return handlers
+            .described()
+            .map(RecoveryAdvice::keepsRecord)
+            .orElse(handlers.unbounded().isPresent())
+        && !beans.mentions("AfterRollbackProcessor");
+  }
+
   private Optional<AbstractValue> named(String name, Execution at) {
     return create(beans.named(name), at)
         .or(

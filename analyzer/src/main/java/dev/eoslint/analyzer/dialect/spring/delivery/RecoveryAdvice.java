@@ -100,7 +100,7 @@ record RecoveryAdvice(
         : Explanation.ofFix(action + ", so that the container's error handling gets it.");
   }
 
-  private static boolean keepsRecord(Delivery.ErrorHandler handler) {
+  static boolean keepsRecord(Delivery.ErrorHandler handler) {
     return handler.means() == FailureHandler.RECOVERER
         || handler.means() == FailureHandler.RETRY_TOPIC;
   }

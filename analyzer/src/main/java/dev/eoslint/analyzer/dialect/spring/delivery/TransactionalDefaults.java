@@ -62,12 +62,12 @@ final class TransactionalDefaults {
   /**
    * Looks at the container of a listener that is about to run.
    *
-   * @param lacksHandler whether nothing in view, or out of it, handles its failures
+   * @param drop how it drops a record, if nothing in view or out of it handles some failures
    */
   void inspect(
       ListenerContainer container,
       ErrorHandlers.Found handlers,
-      boolean lacksHandler,
+      Optional<Behavior> drop,
       FlowFact flow,
       Execution at) {
     var stops = at.attribute(container.factory(), ErrorHandlerSemantics.STOPS_WHEN_FENCED);
@@ -76,9 +76,8 @@ final class TransactionalDefaults {
       return;
     }
     Site factory = container.ownFactory(at).orElse(container.annotation().site());
-    boolean givesUp = !FailurePaths.neverRecovers(container, handlers, at);
-    if (lacksHandler && givesUp) {
-      found.add(new Found(Behavior.DROPS_AFTER_RETRIES, factory, container, flow, facts.trace()));
+    if (drop.isPresent() && !FailurePaths.neverRecovers(container, handlers, at)) {
+      found.add(new Found(drop.get(), factory, container, flow, facts.trace()));
     }
     if (failures.canStopWhenFenced() && stops.filter(value -> !value.isKnown(false)).isEmpty()) {
       found.add(new Found(Behavior.SKIPS_FENCED_RECORDS, factory, container, flow, facts.trace()));
@@ -160,7 +159,7 @@ final class TransactionalDefaults {
   /** Every verdict already assumes that no failure outlasts the retries. */
   private static Optional<String> assumption(Behavior behavior) {
     return switch (behavior) {
-      case DROPS_AFTER_RETRIES -> Optional.empty();
+      case DROPS_AFTER_RETRIES, DROPS_AFTER_ROLLBACKS -> Optional.empty();
       case SKIPS_FENCED_RECORDS ->
           Optional.of(
               "The producer is never fenced, as by a transaction timeout, after which the container skips the record.");
@@ -180,6 +179,13 @@ final class TransactionalDefaults {
                   "Transactional container drops a failed record after 10 attempts without a pause.")
               .withWhy(
                   "Even a short outage of a database or service loses every record that is read during it.");
+      case DROPS_AFTER_ROLLBACKS ->
+          advice
+              .addHandler()
+              .withMessage(
+                  "Transactional container drops a record after 10 rollbacks: it has no after-rollback processor.")
+              .withWhy(
+                  "Neither an error handler nor a retry topic keeps a record if the commit or their own send fails.");
       case SKIPS_FENCED_RECORDS ->
           stopWhenFenced(each)
               .withMessage(
