@@ -143,7 +143,7 @@ final class DeadBranchesTest {
     listenWith("");
     project.write(
         "eoslint-map.md",
-        project.run("map", "--format", "markdown").out().replace("format 5", "format 2"));
+        project.run("map", "--format", "markdown").out().replace("format 6", "format 2"));
     listenWith("if (ON) billing.charge();");
 
     assertThat(project.run("map", "--check").exitCode()).isZero();

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  */
 final class EarlierWording {
   private static final List<Phrase> PHRASES =
-      Stream.of(4, 3).flatMap(format -> read(format).stream()).toList();
+      Stream.of(5, 4, 3).flatMap(format -> read(format).stream()).toList();
 
   private record Phrase(String today, String earlier, int lastFormat) {
 

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 record MapMarkdownReport(int format) implements Report {
 
   /** It grows when the same verdicts give another page. */
-  static final int FORMAT_VERSION = 5;
+  static final int FORMAT_VERSION = 6;
 
   private static final int FIRST_WITH_DEAD_BRANCHES = 3;
   private static final int FIRST_WITH_CONTAINER_DEFAULTS = 5;

@@ -51,8 +51,8 @@ final class CommittedMapTest {
 
   @Test
   void namesAnotherFormatAndAForeignFile() throws IOException {
-    assertThat(whyStale(MAP.replace("format 5", "format 6")))
-        .endsWith("has format 6, and this release of eoslint writes format 5.");
+    assertThat(whyStale(MAP.replace("format 6", "format 7")))
+        .endsWith("has format 7, and this release of eoslint writes format 6.");
     assertThat(whyStale("")).endsWith("was not written by 'eoslint map'.");
   }
 }

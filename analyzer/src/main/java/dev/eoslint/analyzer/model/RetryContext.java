@@ -6,7 +6,6 @@ import java.util.Map;
 /**
  * What the advice on the retries of a flow has to allow for.
  *
- * @param copiesRecord whether a retry gets a copy of the record, at another offset
  * @param compensations the requests that a catch block may undo
  * @param handlersInLoops the catch blocks in a loop whose earlier rounds a retry would repeat
  * @param removals for each lookup that finds nothing in a retry, the call that has removed its
@@ -15,13 +14,12 @@ import java.util.Map;
  */
 @Internal
 public record RetryContext(
-    boolean copiesRecord,
     List<Compensation> compensations,
     List<Site> handlersInLoops,
     Map<Site, Site> removals,
     FixContext code) {
   public static final RetryContext NONE =
-      new RetryContext(false, List.of(), List.of(), Map.of(), FixContext.NONE);
+      new RetryContext(List.of(), List.of(), Map.of(), FixContext.NONE);
 
   /**
    * A request, and another to the same client that a catch block around it makes before it

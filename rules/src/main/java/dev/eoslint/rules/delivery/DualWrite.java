@@ -35,7 +35,7 @@ import java.util.List;
 public final class DualWrite implements Rule {
   private static final String OUTBOX =
       "Insert the event into an outbox table in the same database transaction, and let a relay"
-          + " delete the row after the broker has confirmed the send.";
+          + " delete the row after the broker has confirmed the send. Consumers must skip a repeat by the event's id, not its offset.";
 
   @Override
   public List<Problem> judge(KafkaApplication application) {

@@ -105,13 +105,13 @@ record EventKey(Optional<Flow> flow, boolean ofRecord) {
     return "<" + description() + ">";
   }
 
+  /**
+   * Describes the id to take. An offset is none if a relay or a retry topic publishes the event
+   * again.
+   */
   private String description() {
-    if (!ofRecord) {
-      return "a business key, or an id from the caller";
-    }
-    // A copy on a retry topic has another offset.
-    return flow.filter(known -> known.review().retries().copiesRecord()).isPresent()
-        ? "a unique id in the event"
-        : "a unique event id, or topic-partition-offset";
+    return ofRecord
+        ? "an id that is unique to the event"
+        : "a business key, or an id from the caller";
   }
 }

@@ -38,6 +38,11 @@ final class HarmAdvice {
           case HAND_OFF, OUT_OF_ORDER ->
               flow.filter(it -> it.origin().kind() != Flow.Kind.LOOP)
                   .map(any -> "Process the record on the thread that receives it.");
+          case UNPROCESSED ->
+              flow.filter(it -> it.origin().kind() == Flow.Kind.LISTENER)
+                  .map(
+                      any ->
+                          "Throw an exception instead of skipping the record, or keep the record elsewhere first.");
           case COMMIT_AFTER_FAILURE ->
               flow.filter(this::hasNoAutoCommit)
                   .map(

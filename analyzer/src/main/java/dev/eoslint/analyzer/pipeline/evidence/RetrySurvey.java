@@ -44,7 +44,6 @@ record RetrySurvey(FlowCode code, Search search) {
                         && !call.effect.kind().domain().remembers())
             .toList();
     return new RetryContext(
-        code.trace().handling().retriesCopies(),
         adding.stream().flatMap(request -> compensationsOf(request, adding)).distinct().toList(),
         adding.stream()
             .filter(call -> call.effect.isUnguarded())

@@ -40,7 +40,7 @@ public final class CauseTexts {
           Grounds.Doubt.DUPLICATE,
           write,
           check + "changes the store in another way than the first run.",
-          "Store the event's id with the write, and check for it before this condition.");
+          "Store the event's id with the write, and skip the lookup and the write for a known id.");
     }
     return Grounds.open(
         Grounds.GapKind.DIVERGENT_RETRY,

@@ -176,7 +176,7 @@ public final class ListenerFlows implements CallObserver {
           Doubt.DUPLICATE,
           entry,
           "Retry topics or a post-processor change the transactional container.",
-          "Remove them, and let the container roll back and retry.");
+          "Review that a failed attempt sends nothing, or retry by rollback with a DefaultAfterRollbackProcessor that keeps dead letters.");
     } else if (mode.isEmpty()) {
       return Grounds.open(
           Grounds.GapKind.UNKNOWN_SETTING,
