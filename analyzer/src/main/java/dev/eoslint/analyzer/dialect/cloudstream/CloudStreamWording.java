@@ -118,8 +118,6 @@ final class CloudStreamWording {
             : "Reactive function has its offsets committed whether or not its processing succeeds.",
         "The container is done with a record once the Flux has taken it. An error does not reach"
             + " the container and ends the Flux.",
-        transactional
-            ? "Take one record instead of a Flux."
-            : "Take one record instead of a Flux.");
+        "Take one record instead of a Flux.");
   }
 }
