@@ -221,12 +221,36 @@ final class SpringSnippetsTest {
   }
 
   @Test
+  void processorOnTheFactoryKeepsWhatRollsBackPastItsHandler() throws IOException {
+    write(LISTENER, SEND + ";");
+    insert("beans", FACTORY);
+    insert(
+        "setters",
+        SET_MANAGER
+            + "factory.setCommonErrorHandler(new DefaultErrorHandler(new DeadLetterPublishingRecoverer(template)));");
+
+    insert(
+        "setters",
+        codeOf(SKIPPED).replace("<factory>", "factory").replace("<template>", "template"));
+
+    assertThat(project.rules()).doesNotContain(SKIPPED);
+  }
+
+  @Test
   void customizerStopsFencedContainer() throws IOException {
     write(LISTENER, SEND + ";");
 
     insert("beans", codeOf("abort-without-rewind"));
 
     assertThat(project.rules()).doesNotContain("abort-without-rewind");
+  }
+
+  @Test
+  void defaultOfTheContainerTakesNoStepsFromAnotherFinding() throws IOException {
+    write(LISTENER, "if (System.currentTimeMillis() % 2 == 0) { return; }" + SEND + ";");
+
+    assertThat(only("offsets-ahead-of-processing").counterexample().steps()).isNotEmpty();
+    assertThat(only("abort-without-rewind").counterexample().steps()).isEmpty();
   }
 
   @Test

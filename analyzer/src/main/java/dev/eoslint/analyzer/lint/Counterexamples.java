@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.rule.Circumstance;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
@@ -50,6 +51,10 @@ final class Counterexamples {
         .orElse(Counterexample.NONE);
   }
 
+  /**
+   * Leaves out the defaults of a container, which no run shows: one at the same listener has
+   * another cause.
+   */
   List<Problem> addedTo(List<Problem> problems, Rule rule) {
     RuleInfo info = rule.getClass().getAnnotation(RuleInfo.class);
     if (info == null || !info.showsFailure()) {
@@ -59,6 +64,7 @@ final class Counterexamples {
         .map(
             problem ->
                 problem.counterexample().isEmpty()
+                        && !problem.circumstances().contains(Circumstance.CONTAINER_DEFAULT)
                     ? problem.withCounterexample(of(problem, info))
                     : problem)
         .toList();

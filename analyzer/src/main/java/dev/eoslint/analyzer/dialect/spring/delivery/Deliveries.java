@@ -133,7 +133,7 @@ public final class Deliveries {
                     any ->
                         container.transactional()
                             && !container.batches()
-                            && errorHandlers.leavesRollbacksToDefault(handlers));
+                            && errorHandlers.leavesRollbacksToDefault(handlers, container, at));
     defaults.inspect(container, handlers, drop, flow, at);
     if (settings.isSetUpElsewhere(container, mode)) {
       flow.note(

@@ -99,15 +99,15 @@ record ErrorHandlers(SpringBeans beans, BeanFactory beanFactory, CommitSettings 
   }
 
   /**
-   * Returns whether the handler retries or keeps failed records inside the transaction, and no code
-   * names a processor for those that roll back.
+   * Returns whether the handler retries or keeps failed records inside the transaction, and no
+   * processor keeps those that roll back.
    */
-  boolean leavesRollbacksToDefault(Found handlers) {
+  boolean leavesRollbacksToDefault(Found handlers, ListenerContainer container, Execution at) {
     return handlers
             .described()
             .map(RecoveryAdvice::keepsRecord)
             .orElse(handlers.unbounded().isPresent())
-        && !beans.mentions("AfterRollbackProcessor");
+        && afterRollback(container, at).isEmpty();
   }
 
   private Optional<AbstractValue> named(String name, Execution at) {
