@@ -57,8 +57,7 @@ public final class WriteJudge {
     }
     boolean warns =
         adds
-            || (!Set.of(Basis.CODE, Basis.SEEMS_REPEATABLE, Basis.GIVEN_KEY)
-                .contains(alone.basis()));
+            || !Set.of(Basis.CODE, Basis.SEEMS_REPEATABLE, Basis.GIVEN_KEY).contains(alone.basis());
     return warns && given.inbox()
         ? judge(
             WriteDescription.like(alone.repetition(), alone.reason(), Basis.UNKNOWN_GUARD)
