@@ -1,7 +1,4 @@
-/**
- * From language facts to the model: one reader for each framework, and {@link
- * dev.eoslint.analyzer.analysis.ApplicationReader} that brings them together.
- */
+/** From language facts to the model: one reader for each framework or library. */
 @NullMarked
 package dev.eoslint.analyzer.dialect;
 

@@ -57,7 +57,7 @@ final class SampleMonorepo {
 
   /** Reads what the files below {@code folder} depend on, with further dialects. */
   ReadApplication read(String folder, Dialect... more) {
-    SourceTree sources = tree.sources();
+    SourceTree sources = tree.sources(ApplicationReader.triggerWords());
     List<Dialect> dialects = new ArrayList<>(Dialects.builtIn(SampleReader.LIBRARIES::effects));
     dialects.addAll(List.of(more));
     return ApplicationReader.read(

@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.model.Demand;
 import dev.eoslint.analyzer.model.RuntimeFacts;
 import dev.eoslint.analyzer.project.BuildFiles;
 import dev.eoslint.analyzer.project.Project;
+import dev.eoslint.analyzer.project.TreeOnDisk;
 import dev.eoslint.analyzer.source.Progress;
 import dev.eoslint.analyzer.source.SourceTree;
 import java.util.List;
@@ -18,6 +19,10 @@ public final class SampleReader {
   static final KnownLibraries LIBRARIES = KnownLibraries.load();
 
   private SampleReader() {}
+
+  public static ReadApplication read(TreeOnDisk tree) {
+    return read(tree.sources(ApplicationReader.triggerWords()), Optional.empty(), List.of());
+  }
 
   public static ReadApplication read(
       SourceTree sources, Optional<KafkaVersion> kafkaVersion, List<DeclaredClient> clients) {

@@ -10,7 +10,6 @@ import dev.eoslint.analyzer.model.Suspect;
 import dev.eoslint.analyzer.project.TreeOnDisk;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The members of a class with one pipeline. The comment {@code // here} marks the line that a test
@@ -133,7 +132,7 @@ public record Sample(String members) {
         TreeOnDisk.in(folder)
             .with("pom.xml", POM)
             .with("src/main/java/com/acme/Orders.java", CLASS.formatted(members));
-    return SampleReader.read(tree.sources(), Optional.empty(), List.of()).application();
+    return SampleReader.read(tree).application();
   }
 
   /** Returns the suspects on the marked line, without the plain calls. */

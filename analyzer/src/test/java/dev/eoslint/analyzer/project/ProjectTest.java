@@ -2,13 +2,13 @@ package dev.eoslint.analyzer.project;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.eoslint.analyzer.analysis.ApplicationReader;
 import dev.eoslint.analyzer.config.ConfigurationFiles;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.ResolvedModule;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceRequest;
+import dev.eoslint.analyzer.source.TriggerWords;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -225,7 +225,12 @@ final class ProjectTest {
 
   private Project read(ResolvedModule... resolved) {
     return Project.read(
-        new SourceRequest(root, List.of(root), List.of(), ApplicationReader.triggerWords(), false),
+        new SourceRequest(
+            root,
+            List.of(root),
+            List.of(),
+            TriggerWords.of(List.of("Kafka"), List.of("kafka")),
+            false),
         List.of(resolved));
   }
 }

@@ -1,9 +1,9 @@
 package dev.eoslint.analyzer.project;
 
-import dev.eoslint.analyzer.analysis.ApplicationReader;
 import dev.eoslint.analyzer.config.ConfigurationFiles;
 import dev.eoslint.analyzer.source.SourceRequest;
 import dev.eoslint.analyzer.source.SourceTree;
+import dev.eoslint.analyzer.source.TriggerWords;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -52,10 +52,13 @@ public final class TreeOnDisk {
             .formatted(artifactId, body));
   }
 
-  /** Reads the tree. */
+  /** Reads the tree as if only the word "Kafka" made a file matter. */
   public SourceTree sources() {
-    return SourceTree.read(
-        new SourceRequest(root, List.of(root), List.of(), ApplicationReader.triggerWords(), false));
+    return sources(TriggerWords.of(List.of("Kafka"), List.of("kafka")));
+  }
+
+  public SourceTree sources(TriggerWords words) {
+    return SourceTree.read(new SourceRequest(root, List.of(root), List.of(), words, false));
   }
 
   /** Reads the modules of the tree. */

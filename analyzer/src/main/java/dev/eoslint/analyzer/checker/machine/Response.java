@@ -6,7 +6,6 @@ import dev.eoslint.analyzer.checker.value.Failure;
 import dev.eoslint.analyzer.checker.value.Publisher;
 import dev.eoslint.analyzer.checker.value.Thrown;
 import dev.eoslint.analyzer.checker.value.Val;
-import dev.eoslint.analyzer.engine.witness.Origin;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -61,7 +61,7 @@ public final class KafkaCode {
   private KafkaCode(Path folder, String source) {
     this.lines = source.lines().toList();
     TreeOnDisk tree = TreeOnDisk.in(folder).with(FILE, source);
-    this.application = SampleReader.read(tree.sources(), Optional.empty(), List.of()).application();
+    this.application = SampleReader.read(tree).application();
   }
 
   /** Returns a class with {@code members}, which can call {@code producer()} and so on. */

@@ -10,7 +10,6 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.project.TreeOnDisk;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -62,7 +61,7 @@ final class SendResultsTest {
   private KafkaApplication application(String members) {
     source = HEAD + members.indent(2) + "}\n";
     TreeOnDisk tree = TreeOnDisk.in(folder).with(FILE, source);
-    return SampleReader.read(tree.sources(), Optional.empty(), List.of()).application();
+    return SampleReader.read(tree).application();
   }
 
   private Sending main(String statements) {

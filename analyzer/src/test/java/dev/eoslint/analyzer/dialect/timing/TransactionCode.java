@@ -6,7 +6,6 @@ import dev.eoslint.analyzer.model.Wait;
 import dev.eoslint.analyzer.project.TreeOnDisk;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 
 /** A method with a consumer and an initialised producer, and what the model says of its time. */
 final class TransactionCode {
@@ -52,7 +51,7 @@ final class TransactionCode {
     TreeOnDisk tree =
         TreeOnDisk.in(folder)
             .with("src/main/java/com/acme/Relay.java", SOURCE.formatted(statements.indent(4)));
-    return SampleReader.read(tree.sources(), Optional.empty(), List.of()).application();
+    return SampleReader.read(tree).application();
   }
 
   /** Returns the waits in the transactions of {@code statements}, in short words. */

@@ -9,7 +9,6 @@ import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.project.TreeOnDisk;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -185,6 +184,6 @@ final class TopicSemanticsTest {
             .with(
                 "src/main/java/com/acme/" + name + ".java",
                 HEAD + "class " + name + " {\n" + members + "\n}\n");
-    return SampleReader.read(tree.sources(), Optional.empty(), List.of()).application();
+    return SampleReader.read(tree).application();
   }
 }

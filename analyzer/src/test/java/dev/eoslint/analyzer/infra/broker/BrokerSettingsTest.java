@@ -7,7 +7,6 @@ import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.project.TreeOnDisk;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,8 +15,7 @@ final class BrokerSettingsTest {
   @TempDir private Path folder;
 
   private List<String> read(String path, String content) {
-    return SampleReader.read(
-            TreeOnDisk.in(folder).with(path, content).sources(), Optional.empty(), List.of())
+    return SampleReader.read(TreeOnDisk.in(folder).with(path, content))
         .application()
         .brokerSettings()
         .stream()
