@@ -20,6 +20,7 @@
   </licenses>
 
   <modules>
+    <module>analyzer/desugar</module>
     <module>analyzer</module>
     <module>rules</module>
     <module>reports</module>
@@ -141,12 +142,37 @@
       </dependency>
       <dependency>
         <groupId>dev.eoslint</groupId>
+        <artifactId>eoslint-checker</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.eoslint</groupId>
         <artifactId>eoslint-cli</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.eoslint</groupId>
+        <artifactId>eoslint-desugar</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.eoslint</groupId>
+        <artifactId>eoslint-dialects</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.eoslint</groupId>
         <artifactId>eoslint-drills</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.eoslint</groupId>
+        <artifactId>eoslint-engine</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.eoslint</groupId>
+        <artifactId>eoslint-inputs</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -161,12 +187,27 @@
       </dependency>
       <dependency>
         <groupId>dev.eoslint</groupId>
+        <artifactId>eoslint-model</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.eoslint</groupId>
+        <artifactId>eoslint-pipeline</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.eoslint</groupId>
         <artifactId>eoslint-reports</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.eoslint</groupId>
         <artifactId>eoslint-rules</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.eoslint</groupId>
+        <artifactId>eoslint-syntax</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -396,6 +437,7 @@
               <includes>
                 <include>src/main/java/**/*.java</include>
                 <include>src/test/java/**/*.java</include>
+                <include>src/testFixtures/java/**/*.java</include>
                 <!-- No Maven module holds these, so the parent checks their format. -->
                 <include>gradle-plugin/src/main/java/**/*.java</include>
                 <include>packaging/*.java</include>

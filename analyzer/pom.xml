@@ -8,82 +8,49 @@
     <version>${revision}</version>
   </parent>
 
-  <artifactId>eoslint-analyzer</artifactId>
+  <artifactId>eoslint-analyzer-parent</artifactId>
+  <packaging>pom</packaging>
 
-  <name>eoslint analyzer</name>
-  <description>Turns a source tree into a model of its Kafka application and runs rules over it.</description>
+  <name>eoslint analyzer parent</name>
+  <description>What the layers of the analyzer share.</description>
+
+  <!-- Each depends only on those above it. -->
+  <modules>
+    <module>model</module>
+    <module>inputs</module>
+    <module>syntax</module>
+    <module>checker</module>
+    <module>engine</module>
+    <module>dialects</module>
+    <module>pipeline</module>
+    <module>analyzer</module>
+  </modules>
 
   <dependencies>
+    <!-- Only the build needs it, and this scope keeps it from users. -->
     <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.github.javaparser</groupId>
-      <artifactId>javaparser-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.typesafe</groupId>
-      <artifactId>config</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.maven</groupId>
-      <artifactId>maven-model</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.codehaus.plexus</groupId>
-      <artifactId>plexus-utils</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.ow2.asm</groupId>
-      <artifactId>asm</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.ow2.asm</groupId>
-      <artifactId>asm-analysis</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.ow2.asm</groupId>
-      <artifactId>asm-commons</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.ow2.asm</groupId>
-      <artifactId>asm-tree</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.snakeyaml</groupId>
-      <artifactId>snakeyaml-engine</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.tomlj</groupId>
-      <artifactId>tomlj</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.vineflower</groupId>
-      <artifactId>vineflower</artifactId>
-      <classifier>slim</classifier>
+      <groupId>dev.eoslint</groupId>
+      <artifactId>eoslint-desugar</artifactId>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 
   <build>
     <pluginManagement>
       <plugins>
+        <!-- A layer compiles the test helpers of lower layers itself. A jar of tests would be missing with -Dmaven.test.skip. -->
         <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-javadoc-plugin</artifactId>
-          <configuration>
-            <!-- Only the packages of the Java API: a release counts against Maven Central's allowance. -->
-            <sourceFileIncludes>
-              <include>dev/eoslint/analyzer/dialect/effect/catalogue/*.java</include>
-              <include>dev/eoslint/analyzer/fix/*.java</include>
-              <include>dev/eoslint/analyzer/fixer/*.java</include>
-              <include>dev/eoslint/analyzer/kafka/*.java</include>
-              <include>dev/eoslint/analyzer/lint/**/*.java</include>
-              <include>dev/eoslint/analyzer/model/**/*.java</include>
-              <include>dev/eoslint/analyzer/rule/*.java</include>
-              <include>dev/eoslint/analyzer/source/*.java</include>
-            </sourceFileIncludes>
-          </configuration>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>build-helper-maven-plugin</artifactId>
+          <version>3.6.1</version>
+          <executions>
+            <execution>
+              <id>test-fixtures</id>
+              <goals>
+                <goal>add-test-source</goal>
+              </goals>
+            </execution>
+          </executions>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -92,7 +59,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <executions>
-          <!-- The names of local variables would add a tenth to the jar, which counts twice against Maven Central's allowance. -->
+          <!-- The names of local variables would add a tenth to the jars, which count twice against Maven Central's allowance. -->
           <execution>
             <id>default-compile</id>
             <configuration>
@@ -103,34 +70,54 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
+        <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <excludes>
-            <exclude>dev/eoslint/desugar/**</exclude>
-          </excludes>
+          <!-- Classes run side by side, with a thread for each core. One that changes the JVM's state needs @Isolated. -->
+          <systemPropertyVariables>
+            <junit.jupiter.execution.parallel.enabled>true</junit.jupiter.execution.parallel.enabled>
+            <junit.jupiter.execution.parallel.mode.classes.default>concurrent</junit.jupiter.execution.parallel.mode.classes.default>
+            <junit.jupiter.execution.parallel.config.executor-service>WORKER_THREAD_POOL</junit.jupiter.execution.parallel.config.executor-service>
+          </systemPropertyVariables>
         </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <executions>
-          <!-- Only the packages where long runs spend their time, since each adds to the size of the jar. -->
-          <execution>
-            <id>desugar</id>
-            <goals>
-              <goal>java</goal>
-            </goals>
-            <phase>package</phase>
-            <configuration>
-              <mainClass>dev.eoslint.desugar.DesugarJar</mainClass>
-              <arguments>
-                <argument>${project.build.directory}/${project.build.finalName}.jar</argument>
-                <argument>analyzer/(checker|dialect/kafka/typestate|engine|facts|ir|model|pipeline|symbols)/</argument>
-              </arguments>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Active in each layer, and not in this POM, which has no jar. -->
+    <profile>
+      <id>desugar</id>
+      <activation>
+        <file>
+          <exists>src/main/java</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <!-- Only the packages where long runs spend their time, since each adds to the size of the jar. -->
+              <execution>
+                <id>desugar</id>
+                <goals>
+                  <goal>java</goal>
+                </goals>
+                <phase>package</phase>
+                <configuration>
+                  <classpathScope>test</classpathScope>
+                  <mainClass>dev.eoslint.desugar.DesugarJar</mainClass>
+                  <arguments>
+                    <argument>${project.build.directory}/${project.build.finalName}.jar</argument>
+                    <argument>analyzer/(checker|dialect/kafka/typestate|engine|facts|ir|model|pipeline|symbols)/</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

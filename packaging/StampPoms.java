@@ -35,9 +35,15 @@ record StampPoms(String version, String url, String name, String email, String e
     select(parent, "/project/properties/revision").get(0).setTextContent(version);
     select(parent, "//project.build.outputTimestamp").get(0).setTextContent(epochSeconds);
     write(stamp(parent, licenses), Path.of("pom.xml"));
-    for (Node module : select(parent, "//modules/module")) {
-      Path file = Path.of(module.getTextContent(), "pom.xml");
-      write(stamp(read(file), licenses), file);
+    stampModules(parent, Path.of(""), licenses);
+  }
+
+  private void stampModules(Document parent, Path folder, Node licenses) throws Exception {
+    for (Node name : select(parent, "//modules/module")) {
+      Path module = folder.resolve(name.getTextContent());
+      Document pom = read(module.resolve("pom.xml"));
+      write(stamp(pom, licenses), module.resolve("pom.xml"));
+      stampModules(pom, module, licenses);
     }
   }
 

@@ -16,7 +16,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.eoslint</groupId>
-      <artifactId>eoslint-analyzer</artifactId>
+      <artifactId>eoslint-model</artifactId>
     </dependency>
   </dependencies>
 

@@ -15,8 +15,8 @@
   <description>Generates the tables of Kafka's configuration keys and transaction exceptions that the analyzer reads, and checks that they are up to date.</description>
 
   <properties>
-    <key-table.exceptions>${project.basedir}/../../analyzer/src/main/resources/dev/eoslint/analyzer/knowledge/library/transaction-exceptions.tsv</key-table.exceptions>
-    <key-table.file>${project.basedir}/../../analyzer/src/main/resources/dev/eoslint/analyzer/kafka/config-keys.tsv</key-table.file>
+    <key-table.exceptions>${project.basedir}/../../analyzer/model/src/main/resources/dev/eoslint/analyzer/knowledge/library/transaction-exceptions.tsv</key-table.exceptions>
+    <key-table.file>${project.basedir}/../../analyzer/model/src/main/resources/dev/eoslint/analyzer/kafka/config-keys.tsv</key-table.file>
     <key-table.libraries>${project.build.directory}/kafka-releases</key-table.libraries>
     <key-table.skip-history>true</key-table.skip-history>
     <maven.deploy.skip>true</maven.deploy.skip>

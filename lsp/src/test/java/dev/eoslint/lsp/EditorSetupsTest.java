@@ -35,7 +35,8 @@ class EditorSetupsTest {
   void eachExtensionThatTheServerReadsHasAPattern() throws IOException {
     List<String> extensions =
         strings(
-            "analyzer/src/main/java/dev/eoslint/analyzer/source/FileKind.java", "case (\".*?)->");
+            "analyzer/inputs/src/main/java/dev/eoslint/analyzer/source/FileKind.java",
+            "case (\".*?)->");
 
     assertThat(patterns())
         .map(pattern -> pattern.substring(pattern.lastIndexOf('.') + 1))

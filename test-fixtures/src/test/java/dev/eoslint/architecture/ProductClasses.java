@@ -14,21 +14,24 @@ public final class ProductClasses {
   public static final JavaClasses ALL =
       new ClassFileImporter()
           .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-          .withImportOption(location -> !location.contains("/dev/eoslint/desugar/"))
           .importLocations(locations());
 
   private ProductClasses() {}
 
   /**
-   * Takes the analyzer as the compiler has left it. In its desugared jar, ArchUnit cannot tell
+   * Takes the analyzer as the compiler has left it. In its desugared jars, ArchUnit cannot tell
    * which method a lambda belongs to, and would skip the calls in it.
    */
   private static List<Location> locations() {
     return Stream.concat(
-            Stream.of(
-                Location.of(Path.of("../analyzer/target/classes").toAbsolutePath().normalize())),
+            Layers.NAMES.stream()
+                .map(layer -> Path.of("../analyzer", layer, "target/classes"))
+                .map(classes -> Location.of(classes.toAbsolutePath().normalize())),
             Locations.ofPackage("dev.eoslint").stream()
-                .filter(location -> !location.contains("/eoslint-analyzer-")))
+                .filter(
+                    location ->
+                        Layers.NAMES.stream()
+                            .noneMatch(layer -> location.contains("/eoslint-" + layer + "-"))))
         .toList();
   }
 }

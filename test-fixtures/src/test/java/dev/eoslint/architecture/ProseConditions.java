@@ -69,7 +69,10 @@ final class ProseConditions {
   static Map<String, String> product() throws IOException {
     Map<String, String> sources = new TreeMap<>();
     for (String module :
-        List.of("analyzer", "rules", "reports", "lsp", "cli", "maven-plugin", "gradle-plugin")) {
+        Stream.concat(
+                Layers.NAMES.stream().map("analyzer/"::concat),
+                Stream.of("rules", "reports", "lsp", "cli", "maven-plugin", "gradle-plugin"))
+            .toList()) {
       try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main/java"))) {
         for (Path file : files.filter(Files::isRegularFile).toList()) {
           sources.put(file.toString(), Files.readString(file));

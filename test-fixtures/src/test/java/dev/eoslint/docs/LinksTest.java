@@ -69,7 +69,8 @@ final class LinksTest {
             pagesIn("editors", 2),
             pagesIn("test-fixtures", 2),
             pagesIn("verification", 2),
-            pagesIn("analyzer/src/main/resources", ANY_DEPTH),
+            pagesIn("analyzer/analyzer/src/main/resources", ANY_DEPTH),
+            pagesIn("analyzer/dialects/src/main/resources", ANY_DEPTH),
             pagesIn("rules/src/main/resources", ANY_DEPTH))
         .flatMap(List::stream)
         .toList();

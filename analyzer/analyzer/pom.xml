@@ -1,0 +1,75 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>dev.eoslint</groupId>
+    <artifactId>eoslint-analyzer-parent</artifactId>
+    <version>${revision}</version>
+  </parent>
+
+  <artifactId>eoslint-analyzer</artifactId>
+
+  <name>eoslint analyzer</name>
+  <description>Turns a source tree into a model of its Kafka application and runs rules over it.</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.eoslint</groupId>
+      <artifactId>eoslint-dialects</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.eoslint</groupId>
+      <artifactId>eoslint-engine</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.eoslint</groupId>
+      <artifactId>eoslint-inputs</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.eoslint</groupId>
+      <artifactId>eoslint-model</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.eoslint</groupId>
+      <artifactId>eoslint-pipeline</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.eoslint</groupId>
+      <artifactId>eoslint-syntax</artifactId>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <pluginManagement>
+      <plugins>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-javadoc-plugin</artifactId>
+          <configuration>
+            <sourceFileIncludes>
+              <include>dev/eoslint/analyzer/fix/*.java</include>
+              <include>dev/eoslint/analyzer/fixer/*.java</include>
+              <include>dev/eoslint/analyzer/lint/**/*.java</include>
+            </sourceFileIncludes>
+          </configuration>
+        </plugin>
+      </plugins>
+    </pluginManagement>
+    <plugins>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <configuration>
+          <sources>
+            <source>../inputs/src/testFixtures/java</source>
+          </sources>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+</project>

@@ -1,0 +1,33 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>dev.eoslint</groupId>
+    <artifactId>eoslint-analyzer-parent</artifactId>
+    <version>${revision}</version>
+  </parent>
+
+  <artifactId>eoslint-model</artifactId>
+
+  <name>eoslint model</name>
+  <description>The model of a Kafka application, and the API of the rules that judge it.</description>
+
+  <build>
+    <pluginManagement>
+      <plugins>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-javadoc-plugin</artifactId>
+          <configuration>
+            <sourceFileIncludes>
+              <include>dev/eoslint/analyzer/kafka/*.java</include>
+              <include>dev/eoslint/analyzer/model/**/*.java</include>
+              <include>dev/eoslint/analyzer/rule/*.java</include>
+            </sourceFileIncludes>
+          </configuration>
+        </plugin>
+      </plugins>
+    </pluginManagement>
+  </build>
+</project>
