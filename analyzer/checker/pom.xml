@@ -27,8 +27,9 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-javadoc-plugin</artifactId>
           <configuration>
+            <!-- Central requires Javadoc. That of JDK 17 fails on a link to a type in a record that it leaves out. -->
             <sourceFileIncludes>
-              <include>dev/eoslint/analyzer/checker/ModelChecker.java</include>
+              <include>dev/eoslint/analyzer/checker/value/*.java</include>
             </sourceFileIncludes>
           </configuration>
         </plugin>
