@@ -27,6 +27,7 @@ final class Change {
   private final JavaFile file;
   private final Node place;
   private final Map<Path, String> newFiles = new TreeMap<>();
+  private final Set<String> staticImports = new TreeSet<>();
   private final List<Splice> splices = new ArrayList<>();
 
   Change(JavaFile file, Node place) {
@@ -75,6 +76,11 @@ final class Change {
     return insert(file, file.start(type.getMember(0)), members + "\n");
   }
 
+  Change importStatic(String member) {
+    staticImports.add("\nimport static " + member + ";");
+    return this;
+  }
+
   /** Declares the logger {@code STEP_LOG}. */
   Change withLogger() {
     return declare(
@@ -98,9 +104,10 @@ final class Change {
     return texts;
   }
 
-  private static String apply(List<Splice> lastFirst, JavaFile source, Fixture fixture) {
+  private String apply(List<Splice> lastFirst, JavaFile source, Fixture fixture) {
     StringBuilder text = new StringBuilder(source.text());
-    Set<String> imports = new TreeSet<>();
+    Set<String> imports =
+        new TreeSet<>(source.path().equals(file.path()) ? staticImports : Set.of());
     for (Splice splice : lastFirst) {
       String code =
           QUALIFIED

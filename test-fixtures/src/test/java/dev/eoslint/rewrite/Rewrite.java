@@ -29,7 +29,10 @@ record Rewrite(String name, Function<Fixture, Stream<Change>> changes) {
   }
 
   static Rewrite named(String name) {
-    return all().stream().filter(each -> each.name().equals(name)).findFirst().orElseThrow();
+    return Stream.concat(all().stream(), Names.all().stream())
+        .filter(each -> each.name().equals(name))
+        .findFirst()
+        .orElseThrow();
   }
 
   /** Returns the rewrites that can be combined: no two of them declare the same name. */

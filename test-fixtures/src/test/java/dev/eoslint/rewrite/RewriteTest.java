@@ -38,6 +38,13 @@ final class RewriteTest {
     assertSame(new Trials(folder).run(Long.getLong("rewrites.seed", 4), Trial.numbers(120)));
   }
 
+  @Test
+  @Tag("sweep")
+  void addedNamesKeepTheResult() throws IOException {
+    assertSame(
+        new Trials(folder).run(Names.all(), Long.getLong("rewrites.seed", 4), Trial.numbers(40)));
+  }
+
   /** Each of these needs a mechanism of the engine that a random batch seldom meets. */
   @Tag("sweep")
   @ParameterizedTest
@@ -48,6 +55,8 @@ final class RewriteTest {
     "loop to forEach, outbox-position-passes-failed-row, 26",
     "sealed switch, db-offset-on-other-connection-good, 43",
     "record patterns, tx-per-record, 41",
+    "namesake in a closed scope, sp-rest-endpoint-fire-and-forget, 16",
+    "namesake in a closed scope, guava-async-bus, 23",
     "mapper, swallowed-insert-behind-optional-of-a-mapper, 20",
     "log before, decorated-supplier-in-try, 23",
     "Optional.ifPresent, static-topic-name-is-reassigned, 13",
@@ -66,6 +75,19 @@ final class RewriteTest {
             name, anywhere.changes().andThen(all -> all.filter(each -> each.line() == line)));
 
     assertSame(new Trials(folder).run(atLine, fixture, 0, 0).stream().toList());
+  }
+
+  /** Only the declarations tell the id of a producer that a library creates. */
+  @ParameterizedTest
+  @CsvSource({
+    "namesake in a closed scope, silent/unread-producer-gets-field",
+    "static import, fires/unread-producer-gets-literal"
+  })
+  void namesAreResolvedBesideAnUnreadProducer(String name, String fixture) throws IOException {
+    assertSame(
+        new Trials(folder)
+            .runEverywhere(
+                Rewrite.named(name), Path.of("rules/hardcoded-transactional-id", fixture)));
   }
 
   @Test

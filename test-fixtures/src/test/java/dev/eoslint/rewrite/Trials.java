@@ -40,7 +40,10 @@ final class Trials {
    * fixtures.
    */
   List<Trial> run(long seed, IntStream numbers) throws IOException {
-    List<Rewrite> rewrites = Rewrite.all();
+    return run(Rewrite.all(), seed, numbers);
+  }
+
+  List<Trial> run(List<Rewrite> rewrites, long seed, IntStream numbers) throws IOException {
     List<String> names = List.copyOf(Repository.deliveryCases().keySet());
     List<Trial> trials = new ArrayList<>();
     for (int number : numbers.toArray()) {
@@ -80,6 +83,23 @@ final class Trials {
     List<String> before = summary(original);
     List<String> after = summary(lint(fixture.with(change), copy));
     return Optional.of(Trial.of(List.of(new Trial.Step(rewrite, change)), before, after, copy));
+  }
+
+  /** Rewrites each place of a project in turn, whether or not a pipeline is seen to run it. */
+  List<Trial> runEverywhere(Rewrite rewrite, Path project) throws IOException {
+    Fixture fixture = Fixture.read(project);
+    List<String> before = summary(lint(fixture, folder.resolve("unchanged")));
+    List<Trial> trials = new ArrayList<>();
+    for (Change change : rewrite.changes().apply(fixture).toList()) {
+      Path copy = folder.resolve(Integer.toString(trials.size()));
+      trials.add(
+          Trial.of(
+              List.of(new Trial.Step(rewrite, change)),
+              before,
+              summary(lint(fixture.with(change), copy)),
+              copy));
+    }
+    return trials;
   }
 
   static long mix(long seed, int value) {

@@ -35,6 +35,11 @@ public sealed interface Expression {
         : simpleName();
   }
 
+  /** Returns the arguments if this is a call or a creation. */
+  default List<Expression> arguments() {
+    return List.of();
+  }
+
   /** Returns what it assigns, increments or decrements. */
   default Optional<Expression> assigned() {
     if (this instanceof Assignment assignment) {

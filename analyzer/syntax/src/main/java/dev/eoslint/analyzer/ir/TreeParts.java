@@ -41,4 +41,18 @@ public final class TreeParts {
     }
     return List.of();
   }
+
+  /** Returns the expressions of a statement that holds no other statement and declares nothing. */
+  public static List<Expression> of(Statement statement) {
+    if (statement instanceof Statement.ExpressionStatement alone) {
+      return List.of(alone.expression());
+    } else if (statement instanceof Statement.Return exit) {
+      return exit.value().stream().toList();
+    } else if (statement instanceof Statement.Throw thrown) {
+      return List.of(thrown.exception());
+    } else if (statement instanceof Statement.Yield yield) {
+      return List.of(yield.value());
+    }
+    return statement instanceof Statement.ConstructorCall call ? call.arguments() : List.of();
+  }
 }

@@ -138,21 +138,15 @@ public final class TreeWalk {
   }
 
   private void visitRest(Statement statement) {
-    if (statement instanceof Statement.Return result) {
-      result.value().ifPresent(this::visit);
-    } else if (statement instanceof Statement.Throw thrown) {
-      visit(thrown.exception());
-    } else if (statement instanceof Statement.Yield yield) {
-      visit(yield.value());
-    } else if (statement instanceof Statement.Labeled labeled) {
+    if (statement instanceof Statement.Labeled labeled) {
       visit(labeled.body());
     } else if (statement instanceof Statement.Synchronized guarded) {
       visit(guarded.lock());
       visit(guarded.body());
     } else if (statement instanceof Statement.LocalType local) {
       visit(local.declaration());
-    } else if (statement instanceof Statement.ConstructorCall call) {
-      visitAll(call.arguments());
+    } else {
+      visitAll(TreeParts.of(statement));
     }
   }
 

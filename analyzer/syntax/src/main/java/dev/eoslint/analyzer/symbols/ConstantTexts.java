@@ -18,24 +18,23 @@ public final class ConstantTexts {
 
   private ConstantTexts() {}
 
-  private record Part(Expression code, TypeSymbol scope) {}
-
   /** Returns the string that literals and constants of the project add up to. */
   public static Optional<String> of(Expression code, TypeSymbol scope) {
     StringBuilder text = new StringBuilder();
-    Deque<Part> parts = new ArrayDeque<>(List.of(new Part(code, scope)));
+    Deque<TypedExpression> parts = new ArrayDeque<>(List.of(new TypedExpression(code, scope)));
     for (int count = 0; count < MOST_PARTS && !parts.isEmpty(); count++) {
-      Part part = parts.pop();
-      if (part.code() instanceof Expression.Literal literal) {
+      TypedExpression part = parts.pop();
+      if (part.expression() instanceof Expression.Literal literal) {
         text.append(literal.text());
-      } else if (part.code() instanceof Expression.Binary sum && sum.operator().equals("+")) {
-        parts.push(new Part(sum.right(), part.scope()));
-        parts.push(new Part(sum.left(), part.scope()));
+      } else if (part.expression() instanceof Expression.Binary sum && sum.operator().equals("+")) {
+        parts.push(part.part(sum.right()));
+        parts.push(part.part(sum.left()));
       } else {
-        Optional<Part> constant =
-            field(part.code(), part.scope())
-                .flatMap(ConstantTexts::initialiser)
-                .or(() -> returnedBy(part.code(), part.scope()));
+        Optional<TypedExpression> constant =
+            part.field()
+                .filter(field -> isNamedAsConstant(part, field))
+                .flatMap(FieldSymbol::initializer)
+                .or(() -> returnedBy(part));
         if (constant.isEmpty()) {
           return Optional.empty();
         }
@@ -53,52 +52,29 @@ public final class ConstantTexts {
   }
 
   /** Returns the {@code x} of {@code topic()}, for {@code private String topic() { return x; }}. */
-  private static Optional<Part> returnedBy(Expression code, TypeSymbol scope) {
-    if (!(code instanceof Expression.Call call)
-        || call.scope().isPresent()
-        || !call.arguments().isEmpty()) {
-      return Optional.empty();
-    }
-    return scope.methods(call.name(), 0).stream()
-        .filter(scope::runsOnly)
-        .findFirst()
-        .flatMap(
+  private static Optional<TypedExpression> returnedBy(TypedExpression call) {
+    return call.ownCallees().stream()
+        .filter(
+            method ->
+                call.receiver().isEmpty()
+                    && call.expression().arguments().isEmpty()
+                    && call.in().runsOnly(method))
+        .filter(
             method ->
                 method
                     .declaration()
                     .body()
-                    .map(Statement.Block::statements)
-                    .filter(body -> body.size() == 1)
-                    .flatMap(
+                    .filter(
                         body ->
-                            body.get(0) instanceof Statement.Return exit
-                                ? exit.value()
-                                : Optional.empty())
-                    .map(value -> new Part(value, method.owner())));
-  }
-
-  private static Optional<Part> initialiser(FieldSymbol field) {
-    return field.declaration().initialiser().map(value -> new Part(value, field.owner()));
-  }
-
-  private static Optional<FieldSymbol> field(Expression code, TypeSymbol scope) {
-    if (code instanceof Expression.Select select) {
-      return select
-          .scope()
-          .dottedName()
-          .flatMap(scope::resolveName)
-          .flatMap(JavaType::symbol)
-          .flatMap(type -> type.field(select.name()));
-    }
-    return code.dottedName()
-        .flatMap(name -> scope.fieldInScope(name).or(() -> imported(name, scope)));
-  }
-
-  private static Optional<FieldSymbol> imported(String name, TypeSymbol scope) {
-    return scope.file().imports().stream()
-        .filter(each -> each.mayImportMember(name))
-        .flatMap(each -> scope.named(each.memberOwner()).symbol().stream())
-        .flatMap(type -> type.field(name).stream())
+                            body.statements().size() == 1
+                                && body.statements().get(0) instanceof Statement.Return)
+                    .isPresent())
+        .flatMap(method -> StepBack.toResults(method).stream())
         .findFirst();
+  }
+
+  /** Returns false for the field of an object, which need not keep its initial value. */
+  private static boolean isNamedAsConstant(TypedExpression name, FieldSymbol field) {
+    return name.expression() instanceof Expression.Name || field.declaration().isStatic();
   }
 }

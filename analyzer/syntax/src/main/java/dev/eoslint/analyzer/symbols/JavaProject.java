@@ -43,6 +43,7 @@ public final class JavaProject {
 
   private final Map<Reference, Optional<TypeSymbol>> secondaryTypes = new HashMap<>();
   private final Map<String, Boolean> usedPackages = new HashMap<>();
+  private final Resolver resolver = new Resolver();
   private final Hierarchy hierarchy = new Hierarchy(this);
 
   /**
@@ -134,7 +135,16 @@ public final class JavaProject {
    * it, that is the one with most folders in common.
    */
   public Optional<TypeSymbol> type(String qualifiedName, JavaFile in) {
-    return type(new Reference(qualifiedName, in.path()));
+    return type(new Reference(qualifiedName, in.path())).or(() -> declaredIn(in, qualifiedName));
+  }
+
+  /** Returns a top-level type of a file, which need not have the file's name. */
+  private Optional<TypeSymbol> declaredIn(JavaFile file, String qualifiedName) {
+    return file.types().stream()
+        .filter(type -> qualifiedName.endsWith(type.name()))
+        .map(type -> topLevel(file, type))
+        .filter(type -> type.qualifiedName().equals(qualifiedName))
+        .findFirst();
   }
 
   private Optional<TypeSymbol> type(Reference reference) {
@@ -272,6 +282,10 @@ public final class JavaProject {
   /** Returns the Java files that can matter. */
   public List<SourceFile> mattering() {
     return sources.mattering(FileKind.JAVA);
+  }
+
+  Resolver resolver() {
+    return resolver;
   }
 
   TypeNames names() {

@@ -1,7 +1,10 @@
 package dev.eoslint.analyzer.symbols;
 
 import dev.eoslint.analyzer.ir.Annotation;
+import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
+import dev.eoslint.analyzer.ir.TreeWalk;
+import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -36,6 +39,21 @@ public record MethodSymbol(TypeSymbol owner, Method declaration) {
 
   public Stream<JavaType> parameterTypes() {
     return declaration.parameters().stream().map(parameter -> owner.resolve(parameter.type()));
+  }
+
+  /** Returns an expression of its body together with its class. */
+  public TypedExpression part(Expression code) {
+    return new TypedExpression(code, owner);
+  }
+
+  /** Returns its parameters, and the variables that its body declares at any depth. */
+  public List<LocalSymbol> locals() {
+    return owner.project().resolver().localsOf(this);
+  }
+
+  /** Returns the expressions of one form in its body. */
+  public Stream<TypedExpression> partsOf(Class<? extends Expression> form) {
+    return TreeWalk.find(form, declaration).map(this::part);
   }
 
   /** Returns its annotations, and then those of the type that declares it. */

@@ -274,7 +274,7 @@ public final class TypeSymbol {
   }
 
   /** A field and the type that declares it. */
-  public record FieldSymbol(TypeSymbol owner, Variable declaration) {
+  public record FieldSymbol(TypeSymbol owner, Variable declaration) implements VariableSymbol {
 
     public JavaType type() {
       return owner.resolve(declaration.type());

@@ -4,9 +4,7 @@ import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.facts.EvidentHarms;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
-import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.Explanation;
@@ -14,6 +12,7 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -44,8 +43,9 @@ record EarlyRelease(TypeSymbol task, Set<MethodSymbol> reached, List<Site> relea
   }
 
   private static boolean usesState(MethodSymbol method) {
-    return CallStack.partsOf(method, Expression.class)
-        .flatMap(code -> code.variableName().flatMap(method.owner()::fieldInScope).stream())
+    return method
+        .partsOf(Expression.class)
+        .flatMap(code -> code.ownField().stream())
         .anyMatch(
             field -> !Guess.LOGGER_FIELD_TYPE.matches(field.declaration().type().simpleName()));
   }
@@ -62,7 +62,11 @@ record EarlyRelease(TypeSymbol task, Set<MethodSymbol> reached, List<Site> relea
       Optional<JavaType> type =
           call.scope().filter(it -> !(it instanceof Expression.This)).isEmpty()
               ? Optional.of(JavaType.of(own ? task : method.owner()))
-              : call.scope().flatMap(Expression::variableName).flatMap(it -> typeOf(it, method));
+              : method
+                  .part(call)
+                  .receiver()
+                  .filter(it -> it.expression().variableName().isPresent())
+                  .flatMap(TypedExpression::type);
       Optional<MethodSymbol> callee =
           type.flatMap(JavaType::symbol).stream()
               .flatMap(it -> it.methods(call.name(), call.arguments().size()).stream())
@@ -80,18 +84,5 @@ record EarlyRelease(TypeSymbol task, Set<MethodSymbol> reached, List<Site> relea
       }
     }
     reached.add(method);
-  }
-
-  private static Optional<JavaType> typeOf(String name, MethodSymbol method) {
-    TypeSymbol owner = method.owner();
-    return Stream.of(
-            method.declaration().parameters().stream(),
-            CallStack.partsOf(method, Variable.class),
-            CallStack.partsOf(method, Statement.Loop.class).flatMap(it -> it.element().stream()))
-        .flatMap(variables -> variables.filter(it -> it.name().equals(name)))
-        .findFirst()
-        .map(variable -> owner.resolve(variable.type()))
-        .or(() -> owner.fieldInScope(name).map(it -> it.type()))
-        .or(() -> owner.resolveName(name));
   }
 }

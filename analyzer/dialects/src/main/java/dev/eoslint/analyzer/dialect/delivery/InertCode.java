@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.dialect.delivery;
 
-import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.query.Reporting;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
@@ -9,8 +8,8 @@ import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /** Recognises code that logs, counts or acknowledges, and neither keeps nor signals a failure. */
@@ -71,10 +70,11 @@ public final class InertCode {
   }
 
   private boolean isInertCall(Expression.Call call) {
+    TypedExpression code = new TypedExpression(call, owner);
     List<MethodSymbol> helpers =
-        receiverType(call)
-            .map(type -> type.methods(call.name(), call.arguments().size()))
-            .orElseGet(List::of);
+        code.receiver().flatMap(TypedExpression::ownField).isPresent()
+            ? code.callees().found()
+            : code.ownCallees();
     if (helpers.isEmpty()) {
       return Reporting.isReport(call.name()) || Guess.BOOKKEEPING_METHOD.matches(call.name());
     }
@@ -86,15 +86,6 @@ public final class InertCode {
 
   private boolean test(Method method) {
     return !method.isUnreadable() && method.body().filter(this::test).isPresent();
-  }
-
-  private Optional<TypeSymbol> receiverType(Expression.Call call) {
-    if (CallStack.isOnSelf(call)) {
-      return Optional.of(owner);
-    }
-    return call.scope().orElseThrow() instanceof Expression.Name name
-        ? owner.fieldInScope(name.identifier()).flatMap(field -> field.type().symbol())
-        : Optional.empty();
   }
 
   private static boolean readsSendResult(Variable local) {

@@ -13,7 +13,6 @@ import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.Sharing;
 import dev.eoslint.analyzer.engine.state.State;
-import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
@@ -105,18 +104,10 @@ record GeneratedValues() implements CallObserver, FlowTracker {
     return Optional.of(call)
         .filter(any -> LibraryName.ATOMIC_STEP.matches(call.method()))
         .flatMap(any -> Syntax.receiverAt(call.site(), call.frame()))
-        .flatMap(Expression::variableName)
+        .flatMap(receiver -> Syntax.typed(receiver, call.frame()).ownField())
         .filter(
-            name ->
-                call.state().variable(name).isEmpty()
-                    && call.frame()
-                        .type()
-                        .fieldInScope(name)
-                        .filter(
-                            field ->
-                                field.declaration().isStatic()
-                                    || outlivesRecord(call.frame(), call.state()))
-                        .isPresent());
+            field -> field.declaration().isStatic() || outlivesRecord(call.frame(), call.state()))
+        .map(field -> field.declaration().name());
   }
 
   private static boolean outlivesRecord(Frame frame, State state) {

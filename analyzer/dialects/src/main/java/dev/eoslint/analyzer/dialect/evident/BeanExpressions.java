@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.dialect.evident;
 
 import dev.eoslint.analyzer.dialect.spi.TextParser;
-import dev.eoslint.analyzer.engine.query.TypedExpression;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.FileKind;
@@ -9,6 +8,7 @@ import dev.eoslint.analyzer.symbols.ConstantTexts;
 import dev.eoslint.analyzer.symbols.JavaProject;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;

@@ -1,12 +1,14 @@
 package dev.eoslint.analyzer.dialect.evident;
 
-import dev.eoslint.analyzer.engine.query.TypedExpression;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.Value;
-import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.LocalSymbol;
+import dev.eoslint.analyzer.symbols.StepBack;
+import dev.eoslint.analyzer.symbols.TypedExpression;
+import dev.eoslint.analyzer.symbols.VariableSymbol;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -39,38 +41,31 @@ record Holders(Function<TypedExpression, Value> values, BooleanSupplier takeStep
           .flatMap(each -> values.apply(object.part(each)).text().stream())
           .collect(Collectors.joining());
     }
-    Optional<Variable> variable =
-        object.local().or(() -> object.field().map(TypeSymbol.FieldSymbol::declaration));
+    Optional<VariableSymbol> variable = object.variable();
     if (variable.isEmpty()) {
       return expression
           .lastName()
           .filter(any -> expression instanceof Expression.Select)
           .orElse("");
     }
-    List<TypedExpression> assigned = valuesOf(object);
+    List<TypedExpression> assigned = valuesOf(variable.get());
     return assigned.isEmpty()
-        ? variable.filter(own -> hasSibling(own, object)).map(Variable::name).orElse("")
+        ? variable.filter(Holders::hasSibling).map(own -> own.declaration().name()).orElse("")
         : assigned.stream().map(this::of).distinct().sorted().collect(Collectors.joining());
   }
 
-  private static List<TypedExpression> valuesOf(TypedExpression variable) {
-    Variable local = variable.local().orElse(null);
-    if (local == null) {
-      return variable.field().flatMap(Assignments::ofField).stream().toList();
+  /** Returns the arguments of a parameter, or the value of a variable that is assigned once. */
+  private static List<TypedExpression> valuesOf(VariableSymbol variable) {
+    if (variable instanceof LocalSymbol local && local.parameterOf().isPresent()) {
+      return StepBack.toArguments(local);
     }
-    return variable
-        .in()
-        .declaredMethods(each -> each.parameters().contains(local))
-        .findFirst()
-        .map(
-            method ->
-                Assignments.ofParameter(method, method.declaration().parameters().indexOf(local)))
-        .orElseGet(() -> Assignments.ofLocal(local, variable.in()).stream().toList());
+    List<TypedExpression> values = Assignments.allOf(variable);
+    return values.size() == 1 ? values : List.of();
   }
 
-  private static boolean hasSibling(Variable own, TypedExpression use) {
-    TypeDeclaration type =
-        use.field().map(TypeSymbol.FieldSymbol::owner).orElse(use.in()).declaration();
+  private static boolean hasSibling(VariableSymbol variable) {
+    Variable own = variable.declaration();
+    TypeDeclaration type = variable.owner().declaration();
     return Stream.concat(Stream.of(type.fields()), type.methods().stream().map(Method::parameters))
         .filter(group -> group.contains(own))
         .flatMap(List::stream)

@@ -1,8 +1,8 @@
 package dev.eoslint.analyzer.dialect.evident;
 
-import dev.eoslint.analyzer.engine.query.TypedExpression;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.Optional;
 
 /** A call on a producer, with the type that it stands in. */

@@ -1,13 +1,13 @@
 package dev.eoslint.analyzer.dialect.evident;
 
 import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
-import dev.eoslint.analyzer.engine.query.TypedExpression;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.model.ProducerCall;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;

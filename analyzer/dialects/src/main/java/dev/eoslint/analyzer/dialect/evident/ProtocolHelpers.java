@@ -1,11 +1,11 @@
 package dev.eoslint.analyzer.dialect.evident;
 
 import dev.eoslint.analyzer.engine.query.Syntax;
-import dev.eoslint.analyzer.engine.query.TypedExpression;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;

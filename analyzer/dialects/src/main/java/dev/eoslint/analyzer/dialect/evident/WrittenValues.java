@@ -2,19 +2,18 @@ package dev.eoslint.analyzer.dialect.evident;
 
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.jdk.ExternalValues;
-import dev.eoslint.analyzer.engine.query.TypedExpression;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.Statement;
-import dev.eoslint.analyzer.ir.TreeWalk;
-import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.MainSetting;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.symbols.ConstantTexts;
 import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.LocalSymbol;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.StepBack;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -96,7 +95,7 @@ public final class WrittenValues {
           .orElseGet(() -> ofLibraryCall(call, code));
     }
     return code.local()
-        .map(local -> ofLocal(local, code.in()))
+        .map(this::ofLocal)
         .or(() -> code.field().map(field -> ofField(field, code)))
         .or(
             () ->
@@ -135,19 +134,13 @@ public final class WrittenValues {
         .filter(joined -> joined.textByDefault().isPresent());
   }
 
-  private Value ofLocal(Variable local, TypeSymbol in) {
-    MethodSymbol method =
-        in.declaredMethods(each -> each.parameters().contains(local)).findFirst().orElse(null);
-    if (method == null) {
-      return assigned(Assignments.allOfLocal(local, in)).orElseGet(Value::unknown);
+  private Value ofLocal(LocalSymbol local) {
+    if (local.parameterOf().isEmpty()) {
+      return assigned(Assignments.allOf(local)).orElseGet(Value::unknown);
     }
-    return Assignments.changesOf(local, in).findAny().isPresent()
-        ? Value.unknown()
-        : Value.oneOf(
-            Assignments.ofParameter(method, method.declaration().parameters().indexOf(local))
-                .stream()
-                .map(this::of)
-                .toList());
+    return local.assignments().found().isEmpty()
+        ? Value.oneOf(StepBack.toArguments(local).stream().map(this::of).toList())
+        : Value.unknown();
   }
 
   /** A bound field is its property, which a listener may name in a placeholder. */
@@ -173,25 +166,19 @@ public final class WrittenValues {
         && !field.declaration().isStatic()) {
       return source(holders.of(use.part(select.scope())) + name, use);
     }
-    return assigned(Assignments.allOfField(field))
+    return assigned(Assignments.allOf(field))
         .filter(value -> !value.hasPart(Value.Unknown.class))
         .orElseGet(() -> source(name, use));
   }
 
   private Value ofOwnCall(Expression.Call call, MethodSymbol method, TypedExpression code) {
-    List<Statement.Return> exits =
-        TreeWalk.find(Statement.Return.class, method.declaration()).toList();
+    List<TypedExpression> exits = StepBack.toResults(method);
     String holder = call.scope().map(scope -> holders.of(code.part(scope))).orElse("");
     if (call.arguments().isEmpty()
         && exits.size() == 1
         && holder.isEmpty()
         && method.owner().runsOnly(method)) {
-      Value result =
-          exits
-              .get(0)
-              .value()
-              .map(value -> of(new TypedExpression(value, method.owner())))
-              .orElseGet(Value::unknown);
+      Value result = of(exits.get(0));
       if (!result.hasPart(Value.Unknown.class) && !(result instanceof Value.OneOf)) {
         return result;
       }
@@ -201,8 +188,8 @@ public final class WrittenValues {
   }
 
   private Value ofLibraryCall(Expression.Call call, TypedExpression code) {
-    List<TypedExpression> arguments = call.arguments().stream().map(code::part).toList();
-    Optional<TypedExpression> receiver = call.scope().map(code::part);
+    List<TypedExpression> arguments = code.arguments().toList();
+    Optional<TypedExpression> receiver = code.receiver();
     if (arguments.isEmpty() && SAME_AS_RECEIVER.contains(call.name())) {
       return receiver.map(this::of).orElseGet(Value::unknown);
     } else if (!arguments.isEmpty() && SAME_AS_ARGUMENT.contains(call.name())) {
@@ -291,7 +278,10 @@ public final class WrittenValues {
         .asValue();
   }
 
-  /** Generic code that names a topic after a class reads and writes those of the same classes. */
+  /**
+   * Returns a variable named after a call and its arguments. Classes among them are left out, since
+   * generic code that names a topic after a class reads and writes the same ones.
+   */
   private Value resultOf(String owner, Expression.Call call, TypedExpression code) {
     List<Value> arguments =
         call.arguments().stream()

@@ -14,9 +14,12 @@ import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.symbols.JavaProject;
+import dev.eoslint.analyzer.symbols.LocalSymbol;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.StepBack;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -74,13 +77,8 @@ final class StoredValues {
     }
   }
 
-  /** The type before the dot is not resolved: a file that names the class is taken to mean it. */
   private static boolean isField(Expression target, FieldSymbol field, MethodSymbol in) {
-    String name = field.declaration().name();
-    return target.variableName().isPresent()
-        ? target.variableName().get().equals(name)
-            && in.owner().field(name).equals(Optional.of(field))
-        : target.lastName().equals(Optional.of(name));
+    return in.part(target).mayName(field);
   }
 
   private void add(Expression value, MethodSymbol in) {
@@ -93,36 +91,29 @@ final class StoredValues {
     }
   }
 
-  /** Follows a parameter, a local variable or the field of a builder, if {@code value} is one. */
+  /**
+   * Follows a parameter, a local variable or the field of a builder, and returns whether {@code
+   * value} is one.
+   */
   private boolean addVariable(Expression value, MethodSymbol in) {
-    String name = value.simpleName().orElse("");
-    List<Variable> parameters = in.declaration().parameters();
-    for (int index = 0; index < parameters.size(); index++) {
-      if (parameters.get(index).name().equals(name)) {
-        addArguments(in, index);
-        return true;
-      }
+    LocalSymbol local = in.part(value).local().orElse(null);
+    if (local == null) {
+      Optional<FieldSymbol> ofBuilder =
+          in.part(value)
+              .ownField()
+              .filter(field -> Guess.BUILDER_TYPE.matches(field.owner().declaration().name()));
+      ofBuilder.ifPresent(this::addStoredIn);
+      return ofBuilder.isPresent();
     }
-    List<Variable> locals =
-        CallStack.partsOf(in, Variable.class).filter(local -> local.name().equals(name)).toList();
-    for (Variable local : locals) {
-      if (follows(local)) {
-        local.initialiser().ifPresent(initial -> add(initial, in));
-        CallStack.partsOf(in, Expression.Assignment.class)
-            .filter(assignment -> assignment.target().isName(name))
-            .forEach(assignment -> add(assignment.value(), in));
-      }
-    }
-    if (!locals.isEmpty()) {
+    List<TypedExpression> values = StepBack.toValues(local);
+    if (local.parameterOf().isPresent()) {
+      addArguments(local.parameterOf().get(), local.index());
       return true;
     }
-    Optional<FieldSymbol> ofBuilder =
-        value
-            .variableName()
-            .flatMap(in.owner()::field)
-            .filter(field -> Guess.BUILDER_TYPE.matches(field.owner().declaration().name()));
-    ofBuilder.ifPresent(this::addStoredIn);
-    return ofBuilder.isPresent();
+    if (follows(local.declaration())) {
+      values.forEach(each -> add(each.expression(), in));
+    }
+    return !values.isEmpty();
   }
 
   private void addArguments(MethodSymbol callee, int index) {

@@ -10,7 +10,7 @@ import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
-import java.util.HashMap;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -33,7 +33,7 @@ final class Mentions {
   private static final List<String> OF_TASKS = List.of("run", "call");
 
   private final TypeSymbol owner;
-  private final Map<String, TypeName> locals = new HashMap<>();
+
   private final Set<String> words = new HashSet<>();
   private final Set<Callee> callees = new LinkedHashSet<>();
   private final TreeWalk walk = new TreeWalk(this::statement, this::expression);
@@ -129,10 +129,10 @@ final class Mentions {
   }
 
   private void expression(Expression expression) {
-    if (expression instanceof Expression.Name name && !locals.containsKey(name.identifier())) {
-
+    if (expression instanceof Expression.Name name
+        && new TypedExpression(name, owner).local().isEmpty()) {
       ownMember(name.identifier());
-      declaredType(name.identifier()).ifPresent(this::type);
+      declaredType(name).ifPresent(this::type);
     } else if (expression instanceof Expression.Select select) {
       member(select.scope(), select.name());
     } else if (expression instanceof Expression.Call call) {
@@ -161,7 +161,7 @@ final class Mentions {
   }
 
   private void declare(Variable variable) {
-    locals.put(variable.name(), variable.type());
+
     type(variable.type());
   }
 
@@ -198,26 +198,27 @@ final class Mentions {
   }
 
   private String typeOf(Expression scope) {
-    if (scope instanceof Expression.Name name) {
-      return typeOf(name.identifier());
-    } else if (scope instanceof Expression.Select select
-        && select.scope() instanceof Expression.This) {
-      return typeOf(select.name());
+    if (scope instanceof Expression.Creation creation) {
+      return qualified(creation.type().name());
     }
-    return scope instanceof Expression.Creation creation
-        ? qualified(creation.type().name())
-        : ANY_TYPE;
+    return scope
+        .variableName()
+        .flatMap(
+            name ->
+                declaredType(scope)
+                    .map(type -> type.isInferred() ? ANY_TYPE : qualified(type.name()))
+                    .or(
+                        () ->
+                            Optional.of(name)
+                                .filter(own -> Character.isUpperCase(own.charAt(0)))
+                                .map(this::qualified)))
+        .orElse(ANY_TYPE);
   }
 
-  private String typeOf(String name) {
-    return declaredType(name)
-        .map(type -> type.isInferred() ? ANY_TYPE : qualified(type.name()))
-        .orElseGet(() -> Character.isUpperCase(name.charAt(0)) ? qualified(name) : ANY_TYPE);
-  }
-
-  private Optional<TypeName> declaredType(String name) {
-    return Optional.ofNullable(locals.get(name))
-        .or(() -> owner.fieldInScope(name).map(field -> field.declaration().type()));
+  private Optional<TypeName> declaredType(Expression name) {
+    return new TypedExpression(name, owner)
+        .variable()
+        .map(variable -> variable.declaration().type());
   }
 
   private String qualified(String written) {

@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.engine.entry;
 
-import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.query.FieldChanges;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
@@ -9,6 +8,7 @@ import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -48,20 +48,22 @@ public final class Subclasses {
     return TreeWalk.find(Statement.ConstructorCall.class, heir.declaration())
             .anyMatch(call -> call.toSuper() && !call.arguments().isEmpty())
         || TreeWalk.find(Expression.Assignment.class, heir.declaration())
-            .flatMap(assignment -> assignment.target().variableName().flatMap(heir::field).stream())
+            .flatMap(
+                assignment -> new TypedExpression(assignment.target(), heir).ownField().stream())
             .anyMatch(field -> base.lineage().contains(field.owner()))
         || heir.declaredMethods(Method::isConstructor)
-            .flatMap(constructor -> TreeWalk.find(Expression.Call.class, constructor.declaration()))
-            .anyMatch(call -> isOnInherited(call, heir, base));
+            .flatMap(constructor -> constructor.partsOf(Expression.Call.class))
+            .anyMatch(call -> isOnInherited(call, base));
   }
 
-  /** {@code settings.put(key, id)} and {@code configure(id)} fill the base class too. */
-  private static boolean isOnInherited(Expression.Call call, TypeSymbol heir, TypeSymbol base) {
-    Stream<TypeSymbol> owners =
-        CallStack.isOnSelf(call)
-            ? heir.methods(call.name(), call.arguments().size()).stream().map(MethodSymbol::owner)
-            : call.scope().flatMap(Expression::variableName).flatMap(heir::field).stream()
-                .map(FieldSymbol::owner);
-    return owners.anyMatch(base.lineage()::contains);
+  /**
+   * Returns whether a call is one of the base class or is made on its field, as {@code
+   * configure(id)} and {@code settings.put(key, id)} are.
+   */
+  private static boolean isOnInherited(TypedExpression call, TypeSymbol base) {
+    return Stream.concat(
+            call.ownCallees().stream().map(MethodSymbol::owner),
+            call.receiver().flatMap(TypedExpression::ownField).map(FieldSymbol::owner).stream())
+        .anyMatch(base.lineage()::contains);
   }
 }

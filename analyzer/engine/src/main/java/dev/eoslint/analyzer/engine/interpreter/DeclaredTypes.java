@@ -1,11 +1,12 @@
 package dev.eoslint.analyzer.engine.interpreter;
 
-import dev.eoslint.analyzer.engine.query.LocalDeclarations;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.LocalSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.Optional;
 
 /**
@@ -14,14 +15,12 @@ import java.util.Optional;
  * as in overload resolution.
  */
 final class DeclaredTypes {
-  private final LocalDeclarations locals = new LocalDeclarations();
 
   Optional<JavaType> of(Expression expression, ExecutionContext at) {
     TypeSymbol in = at.frame().type();
     if (expression instanceof Expression.Name name) {
       return isLocal(name, at)
-          ? locals
-              .of(name, in)
+          ? localOf(name, at)
               .map(Variable::type)
               .filter(type -> !type.isInferred())
               .map(in::resolve)
@@ -61,6 +60,10 @@ final class DeclaredTypes {
         .map(methods -> methods.get(0).returnType());
   }
 
+  private static Optional<Variable> localOf(Expression.Name name, ExecutionContext at) {
+    return new TypedExpression(name, at.frame().type()).local().map(LocalSymbol::declaration);
+  }
+
   private static boolean isLocal(Expression.Name name, ExecutionContext at) {
     return at.state().variable(name.identifier()).isPresent()
         || EnclosingInstances.captured(name.identifier(), at).isPresent();
@@ -73,8 +76,7 @@ final class DeclaredTypes {
   boolean isAlias(Expression expression, ExecutionContext at) {
     return expression instanceof Expression.Name name
         && isLocal(name, at)
-        && locals
-            .of(name, at.frame().type())
+        && localOf(name, at)
             .flatMap(Variable::initialiser)
             .filter(
                 value -> value instanceof Expression.Creation || value instanceof Expression.Call)

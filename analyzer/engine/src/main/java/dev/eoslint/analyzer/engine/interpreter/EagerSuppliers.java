@@ -2,12 +2,11 @@ package dev.eoslint.analyzer.engine.interpreter;
 
 import dev.eoslint.analyzer.engine.dispatch.EvaluatedCall;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
-import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.query.FixedSuppliers;
-import dev.eoslint.analyzer.engine.query.LocalDeclarations;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.List;
 import java.util.Optional;
 
@@ -49,12 +48,21 @@ record EagerSuppliers(Interpreter interpreter) {
         || (value instanceof Expression.Name name && isLastUse(name, supplier, in));
   }
 
-  /** Code after the supplier could still fill the settings that it has captured. */
-  private static boolean isLastUse(Expression.Name local, Expression supplier, TypeSymbol in) {
-    return new LocalDeclarations().of(local, in).isPresent()
-        && Syntax.declaredAround(local.site(), in).stream()
-            .flatMap(method -> CallStack.partsOf(method, Expression.Name.class))
-            .filter(use -> use.isName(local.identifier()) && !supplier.site().contains(use.site()))
-            .allMatch(use -> use.site().compareTo(supplier.site()) < 0);
+  /**
+   * Returns whether no code after the supplier names a local that it has captured, and so could
+   * still fill it.
+   */
+  private static boolean isLastUse(Expression.Name name, Expression supplier, TypeSymbol in) {
+    return new TypedExpression(name, in)
+        .local()
+        .filter(
+            local ->
+                Syntax.declaredAround(name.site(), in).stream()
+                    .flatMap(method -> method.partsOf(Expression.Name.class))
+                    .filter(use -> use.names(local.declaration()))
+                    .map(use -> use.expression().site())
+                    .allMatch(
+                        use -> supplier.site().contains(use) || use.compareTo(supplier.site()) < 0))
+        .isPresent();
   }
 }

@@ -200,7 +200,7 @@ record ExceptionTypes(Interpreter interpreter) {
   private boolean tellsOfCaught(Expression.Name name, ExecutionContext at) {
     return at.state().variable(name.identifier()).filter(it -> isCaught(it, at.state())).isPresent()
         || (at.frame().handlesException()
-            && Syntax.initialiserOf(name.identifier(), name.site(), at.frame())
+            && Syntax.initialiserOf(name, at.frame())
                 .filter(value -> !value.site().contains(name.site()) && isLookedAt(value, at))
                 .isPresent());
   }

@@ -31,7 +31,7 @@ record LibraryControlFlow(Relevance relevance) {
     } else if (call.receiver().isEmpty() && Syntax.isDropped(call.site(), call.frame())) {
       Syntax.expressionsAround(call.site(), call.frame()).stream()
           .filter(code -> code instanceof Expression.Call && code.site().equals(call.site()))
-          .flatMap(code -> Syntax.argumentsOf(code).stream().limit(1))
+          .flatMap(code -> code.arguments().stream().limit(1))
           .forEach(
               test -> Witnesses.asserted(ConditionInputs.of(test, call.frame()), call.state()));
     }

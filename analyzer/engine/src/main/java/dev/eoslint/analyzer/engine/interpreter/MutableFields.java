@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.engine.domain.ScalarType;
 import dev.eoslint.analyzer.engine.query.FieldChanges;
 import dev.eoslint.analyzer.engine.query.FieldWrites;
 import dev.eoslint.analyzer.engine.query.LazyGetters;
+import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.ConfigMap;
 import dev.eoslint.analyzer.engine.state.Constants;
@@ -162,9 +163,8 @@ record MutableFields(
             .object(at.frame().self(), Instance.class)
             .filter(self -> !self.isHandedOut())
             .isPresent()
-        && operand
-            .variableName()
-            .flatMap(at.frame().type()::field)
+        && Syntax.typed(operand, at.frame())
+            .ownField()
             .filter(field -> !field.declaration().isStatic() && writes.isLazy(field))
             .isPresent();
   }

@@ -106,10 +106,8 @@ record Strategies(Interpreter interpreter) {
         : method.equals("get")
             && type.equals("java.util.Map")
             && receiver.lostAt().isEmpty()
-            && scope
-                .variableName()
-                .filter(name -> at.state().variable(name).isEmpty())
-                .flatMap(at.frame().type()::fieldInScope)
+            && Syntax.typed(scope, at.frame())
+                .ownField()
                 .filter(field -> interpreter.framework().manages(field.owner()))
                 .filter(field -> !interpreter.laterChanges().writes().isMutated(field))
                 .isPresent();

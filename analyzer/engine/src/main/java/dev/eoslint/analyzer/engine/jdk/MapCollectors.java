@@ -178,8 +178,7 @@ final class MapCollectors {
         .filter(
             pair ->
                 Syntax.expressionsAround(pair, invocation.frame()).stream()
-                    .anyMatch(
-                        code -> code.site().equals(pair) && Syntax.argumentsOf(code).size() == 2))
+                    .anyMatch(code -> code.site().equals(pair) && code.arguments().size() == 2))
         .orElse(written);
   }
 

@@ -3,16 +3,13 @@ package dev.eoslint.analyzer.engine.query;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.domain.ScalarType;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeParts;
-import dev.eoslint.analyzer.ir.TreeWalk;
-import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.Site;
-import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.LocalSymbol;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
-import dev.eoslint.analyzer.symbols.TypeSymbol;
-import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
+import dev.eoslint.analyzer.symbols.StepBack;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -29,47 +26,16 @@ import java.util.stream.Stream;
 public record ArgumentOrigins(Frame frame) {
   private static final int MOST_STEPS = 256;
 
-  /** An expression and the method that it stands in. */
-  public record Code(Expression expression, MethodSymbol in) {
-    public Code with(Expression other) {
-      return new Code(other, in);
-    }
-
-    Stream<Code> parts() {
-      return Syntax.partsOf(expression).stream().map(this::with);
-    }
-
-    /** Returns the local variable or parameter that it names. */
-    Optional<Variable> variable() {
-      return expression
-          .simpleName()
-          .flatMap(
-              name ->
-                  Stream.concat(
-                          in.declaration().parameters().stream(),
-                          CallStack.partsOf(in, Variable.class))
-                      .filter(
-                          each ->
-                              each.name().equals(name)
-                                  && each.site().compareTo(expression.site()) < 0)
-                      .reduce((earlier, later) -> later));
-    }
-  }
-
   /** Returns the expression at {@code site}, in one of the running methods. */
-  public Optional<Code> at(Site site) {
-    return Syntax.methodAround(site, frame)
-        .or(() -> Syntax.declaredAround(site, frame.type()))
-        .flatMap(
-            method ->
-                Syntax.expressionsAround(site, frame).stream()
-                    .filter(code -> code.site().equals(site))
-                    .findFirst()
-                    .map(code -> new Code(code, method)));
+  public Optional<TypedExpression> at(Site site) {
+    return Syntax.expressionsAround(site, frame).stream()
+        .filter(code -> code.site().equals(site))
+        .findFirst()
+        .map(code -> Syntax.typed(code, frame));
   }
 
   /** Returns {@code value}, and all that hands it on: variables, callers, helpers and suppliers. */
-  public List<Code> of(Code value) {
+  public List<TypedExpression> of(TypedExpression value) {
     return closure(value, this::sourcesOf);
   }
 
@@ -77,11 +43,11 @@ public record ArgumentOrigins(Frame frame) {
    * Returns the parts of {@code value}, and those of the strings and numbers in it. It stops at
    * other objects: the amount of an order has nothing of the order's other fields.
    */
-  public List<Code> partsOf(Code value) {
+  public List<TypedExpression> partsOf(TypedExpression value) {
     return of(value).stream().flatMap(whole -> closure(whole, this::joinedIn).stream()).toList();
   }
 
-  private Stream<Code> joinedIn(Code code) {
+  private Stream<TypedExpression> joinedIn(TypedExpression code) {
     Expression value = code.expression();
     if (value instanceof Expression.Call getter && readsObject(getter, code)) {
       return isScalar(code) ? sourcesOf(code) : Stream.empty();
@@ -89,34 +55,42 @@ public record ArgumentOrigins(Frame frame) {
     boolean followed =
         isScalar(code)
             || value instanceof Expression.Lambda
-            || code.variable().filter(it -> it.type().isInferred()).isPresent();
+            || code.local().filter(it -> it.declaration().type().isInferred()).isPresent();
     return Stream.concat(
-        TreeParts.of(value).stream().map(code::with), followed ? sourcesOf(code) : Stream.empty());
+        TreeParts.of(value).stream().map(code::part), followed ? sourcesOf(code) : Stream.empty());
   }
 
   /** Returns whether a call takes one property of an object, as {@code order.amount()} does. */
-  private static boolean readsObject(Expression.Call call, Code code) {
+  private static boolean readsObject(Expression.Call call, TypedExpression code) {
     return call.arguments().isEmpty()
         && !Guess.VALUE_WRAPPER.matches(call.name())
         && call.scope()
             .filter(
                 object ->
                     !(object instanceof Expression.Call || object instanceof Expression.Binary))
-            .filter(object -> !isScalar(code.with(object)))
+            .filter(object -> !isScalar(code.part(object)))
             .isPresent();
   }
 
   /** Returns the parts of {@code value}, and the code that has made or filled its variables. */
-  public List<Code> inputsOf(Code value) {
+  public List<TypedExpression> inputsOf(TypedExpression value) {
     return of(value).stream()
         .flatMap(
-            whole -> closure(whole, code -> Stream.concat(code.parts(), valuesOf(code))).stream())
+            whole ->
+                closure(
+                    whole,
+                    code ->
+                        Stream.concat(
+                            Syntax.partsOf(code.expression()).stream().map(code::part),
+                            valuesOf(code)))
+                    .stream())
         .flatMap(code -> Stream.concat(Stream.of(code), callsBefore(code)))
         .toList();
   }
 
-  private static List<Code> closure(Code start, Function<Code, Stream<Code>> next) {
-    List<Code> found = new ArrayList<>(List.of(start));
+  private static List<TypedExpression> closure(
+      TypedExpression start, Function<TypedExpression, Stream<TypedExpression>> next) {
+    List<TypedExpression> found = new ArrayList<>(List.of(start));
     Set<Site> seen = new HashSet<>(Set.of(start.expression().site()));
     for (int index = 0; index < found.size() && index < MOST_STEPS; index++) {
       next.apply(found.get(index))
@@ -126,142 +100,133 @@ public record ArgumentOrigins(Frame frame) {
     return found;
   }
 
-  private Stream<Code> sourcesOf(Code code) {
+  private Stream<TypedExpression> sourcesOf(TypedExpression code) {
     Expression value = code.expression();
     if (value instanceof Expression.Cast cast) {
-      return Stream.of(code.with(cast.operand()));
+      return Stream.of(code.part(cast.operand()));
     } else if (value instanceof Expression.Lambda lambda && lambda.parameters().isEmpty()) {
-      return resultsOf(lambda.body()).map(code::with);
+      return StepBack.toResults(code).stream();
     } else if (value instanceof Expression.Call) {
       return Stream.concat(
           supplierOf(code).stream().flatMap(this::functionsIn),
-          helpersOf(code)
-              .flatMap(
-                  helper ->
-                      helper.declaration().body().stream()
-                          .flatMap(ArgumentOrigins::resultsOf)
-                          .map(result -> new Code(result, helper))));
+          helpersOf(code).flatMap(helper -> StepBack.toResults(helper).stream()));
     }
     return Stream.concat(valuesOf(code), argumentFor(code).stream());
   }
 
-  private static Stream<Expression> resultsOf(Statement body) {
-    return body instanceof Statement.ExpressionStatement only
-        ? Stream.of(only.expression())
-        : TreeWalk.find(Statement.Return.class, body).flatMap(exit -> exit.value().stream());
-  }
-
   /** Returns the variable of {@code supplier.get()}. */
-  private static Optional<Code> supplierOf(Code code) {
+  private static Optional<TypedExpression> supplierOf(TypedExpression code) {
     return code.expression() instanceof Expression.Call get
             && get.name().equals("get")
             && get.arguments().isEmpty()
         ? get.scope()
-            .map(code::with)
+            .map(code::part)
             .filter(
                 holder ->
                     holder
-                        .variable()
-                        .filter(it -> it.type().simpleName().equals("Supplier"))
+                        .local()
+                        .filter(it -> it.declaration().type().simpleName().equals("Supplier"))
                         .isPresent())
         : Optional.empty();
   }
 
   /** The lambda may stand in a wrapper, as in {@code memoize(() -> id)}. */
-  private Stream<Code> functionsIn(Code supplier) {
+  private Stream<TypedExpression> functionsIn(TypedExpression supplier) {
     return Stream.concat(
         Stream.of(supplier),
         valuesOf(supplier)
-            .flatMap(value -> Syntax.argumentsOf(value.expression()).stream().map(value::with))
+            .flatMap(TypedExpression::arguments)
             .filter(argument -> argument.expression() instanceof Expression.Lambda));
   }
 
-  /** Returns what the method gives to the local variable that {@code code} names. */
-  private static Stream<Code> valuesOf(Code code) {
-    return code.expression().variableName().stream()
-        .flatMap(
-            name ->
-                Stream.concat(
-                    code.variable().flatMap(Variable::initialiser).stream(),
-                    before(code, Expression.Assignment.class)
-                        .filter(assignment -> Syntax.names(assignment.target(), name))
-                        .map(Expression.Assignment::value)))
-        .map(code::with);
+  /** Returns what the method has given before to the variable that {@code code} names. */
+  private static Stream<TypedExpression> valuesOf(TypedExpression code) {
+    return code.local()
+        .map(local -> StepBack.toValues(local).stream().filter(value -> precedes(value, code)))
+        .orElseGet(
+            () ->
+                code.ownField().stream()
+                    .flatMap(
+                        field ->
+                            before(code, Expression.Assignment.class)
+                                .filter(
+                                    assignment ->
+                                        code.part(assignment.target()).names(field.declaration()))
+                                .map(assignment -> code.part(assignment.value()))));
+  }
+
+  private static boolean precedes(TypedExpression one, TypedExpression other) {
+    return one.expression().site().compareTo(other.expression().site()) < 0;
   }
 
   /** Returns the earlier calls on a local variable, which may be its setters. */
-  private static Stream<Code> callsBefore(Code code) {
-    return code.variable().stream()
+  private static Stream<TypedExpression> callsBefore(TypedExpression code) {
+    return code.local().stream()
         .flatMap(
             local ->
                 before(code, Expression.Call.class)
                     .filter(
                         call ->
                             call.scope()
-                                .map(code::with)
+                                .map(code::part)
                                 .map(it -> supplierOf(it).orElse(it))
-                                .filter(it -> it.expression().isName(local.name()))
+                                .filter(it -> it.names(local.declaration()))
                                 .isPresent()))
-        .map(code::with);
+        .map(code::part);
   }
 
-  private static <T extends Expression> Stream<T> before(Code code, Class<T> form) {
-    return CallStack.partsOf(code.in(), form)
+  private static <T extends Expression> Stream<T> before(TypedExpression code, Class<T> form) {
+    return Syntax.declaredAround(code.expression().site(), code.in()).stream()
+        .flatMap(method -> CallStack.partsOf(method, form))
         .filter(each -> each.site().compareTo(code.expression().site()) < 0);
   }
 
   /** Returns what the running caller has passed for the parameter that {@code code} names. */
-  Optional<Code> argumentFor(Code code) {
-    List<Variable> parameters = code.in().declaration().parameters();
-    int index = code.variable().map(parameters::indexOf).orElse(-1);
-    return frame.path().stream()
-        .filter(step -> index >= 0 && step.description().equals(code.in().displayName()))
-        .flatMap(step -> at(step.site()).stream())
-        .filter(call -> Syntax.argumentsOf(call.expression()).size() == parameters.size())
-        .reduce((outer, inner) -> inner)
-        .map(call -> call.with(Syntax.argumentsOf(call.expression()).get(index)));
+  Optional<TypedExpression> argumentFor(TypedExpression code) {
+    return code.local()
+        .flatMap(
+            parameter ->
+                callsOf(parameter)
+                    .flatMap(call -> StepBack.toArgument(parameter, call).stream())
+                    .reduce((outer, inner) -> inner));
   }
 
   /** Returns whether the running caller has passed nothing for a varargs parameter. */
-  boolean isLeftOut(Variable parameter, MethodSymbol method) {
-    return frame.path().stream()
-        .filter(step -> step.description().equals(method.displayName()))
+  boolean isLeftOut(LocalSymbol parameter) {
+    return callsOf(parameter)
         .reduce((outer, inner) -> inner)
-        .flatMap(step -> at(step.site()))
         .filter(
-            code ->
-                code.expression() instanceof Expression.Call call
-                    && call.name().equals(method.declaration().name())
-                    && call.arguments().size()
-                        == method.declaration().parameters().indexOf(parameter))
+            call ->
+                call.expression() instanceof Expression.Call
+                    && call.expression().arguments().size() == parameter.index())
         .isPresent();
   }
 
-  /** Returns the methods that a call means, if it is made on its own class, a type or a field. */
-  private static Stream<MethodSymbol> helpersOf(Code code) {
-    if (!(code.expression() instanceof Expression.Call call)) {
-      return Stream.empty();
-    }
-    TypeSymbol own = code.in().owner();
-    Optional<TypeSymbol> type =
-        CallStack.isOnSelf(call)
-            ? Optional.of(own)
-            : call.scope()
-                .filter(scope -> code.with(scope).variable().isEmpty())
-                .flatMap(Expression::variableName)
-                .flatMap(
-                    name ->
-                        own.fieldInScope(name)
-                            .map(FieldSymbol::type)
-                            .or(() -> own.resolveName(name)))
-                .flatMap(JavaType::symbol);
-    return type.stream()
-        .flatMap(each -> each.methods(call.name(), call.arguments().size()).stream());
+  /** Returns the running calls of the method of a parameter, outermost first. */
+  private Stream<TypedExpression> callsOf(LocalSymbol parameter) {
+    return parameter.parameterOf().stream()
+        .flatMap(
+            method ->
+                frame.path().stream()
+                    .filter(step -> step.description().equals(method.displayName()))
+                    .flatMap(step -> at(step.site()).stream()));
   }
 
-  private static boolean isScalar(Code code) {
+  /** Returns the methods that a call means, if it is made on its own class, a type or a field. */
+  private static Stream<MethodSymbol> helpersOf(TypedExpression code) {
+    boolean ofHelper =
+        CallStack.isOnSelf(code.expression())
+            || code.receiver()
+                .filter(it -> it.expression().variableName().isPresent() && it.local().isEmpty())
+                .isPresent();
+    return code.expression() instanceof Expression.Call && ofHelper
+        ? code.callees().stream()
+        : Stream.empty();
+  }
+
+  private static boolean isScalar(TypedExpression code) {
     return Stream.concat(
-            supplierOf(code).orElse(code).variable().map(Variable::type).stream(),
+            supplierOf(code).orElse(code).local().map(local -> local.declaration().type()).stream(),
             helpersOf(code).map(helper -> helper.declaration().returnType()))
         .map(
             type ->

@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.symbols.JavaProject;
+import dev.eoslint.analyzer.symbols.LocalSymbol;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.ArrayDeque;
@@ -213,7 +214,7 @@ public record ArgumentSlice(MethodSymbol caller, List<Statement> statements, Exp
 
   /** After {@code var helper = new Helper(props)}, a call on the helper can change the map. */
   private static void addAliases(Statement code, Expression argument, Set<String> needed) {
-    LocalDeclarations.in(code).stream()
+    TreeWalk.find(Variable.class, code)
         .filter(
             local ->
                 local.initialiser().stream()
@@ -231,7 +232,7 @@ public record ArgumentSlice(MethodSymbol caller, List<Statement> statements, Exp
   }
 
   private static boolean defines(Statement code, Set<String> names) {
-    return LocalDeclarations.in(code).stream().map(Variable::name).anyMatch(names::contains)
+    return TreeWalk.find(Variable.class, code).map(Variable::name).anyMatch(names::contains)
         || TreeWalk.find(Expression.class, code).anyMatch(each -> isOneOf(names, each.assigned()));
   }
 
@@ -260,8 +261,6 @@ public record ArgumentSlice(MethodSymbol caller, List<Statement> statements, Exp
 
   /** Returns the parameters and local variables of a method. */
   public static Stream<Variable> variablesOf(MethodSymbol method) {
-    return Stream.concat(
-        method.declaration().parameters().stream(),
-        method.declaration().body().stream().flatMap(body -> LocalDeclarations.in(body).stream()));
+    return method.locals().stream().map(LocalSymbol::declaration);
   }
 }

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -38,7 +39,8 @@ public final class ChangedVariables {
       assignment.target().lastName().ifPresent(variables::add);
       root(assignment.target()).ifPresent(variables::add);
     } else if (code instanceof Expression.Call call && CallStack.isOnSelf(call)) {
-      type.methods(call.name(), call.arguments().size())
+      new TypedExpression(call, type)
+          .ownCallees()
           .forEach(
               method -> method.declaration().body().ifPresent(body -> visit(body, method.owner())));
     } else if (code instanceof Expression.Call call

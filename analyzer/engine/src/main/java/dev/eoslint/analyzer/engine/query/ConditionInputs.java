@@ -12,8 +12,10 @@ import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.LocalSymbol;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +39,7 @@ public final class ConditionInputs {
   private static final Set<String> COMPUTING = Set.of("String", "Math", "UUID");
 
   private final Frame frame;
-  private final LocalDeclarations locals = new LocalDeclarations();
+
   private final Set<String> variables = new TreeSet<>();
   private final Set<Site> followed = new HashSet<>();
   private boolean external = true;
@@ -62,12 +64,9 @@ public final class ConditionInputs {
   }
 
   private void visit(Expression code, TypeSymbol in) {
-    if (code instanceof Expression.Name name) {
-      locals
-          .of(name, in)
-          .ifPresentOrElse(local -> visitLocal(local, in), () -> visitName(name.identifier(), in));
-    } else if (code.variableName().isPresent()) {
-      visitName(code.variableName().get(), in);
+    if (code.variableName().isPresent()) {
+      TypedExpression name = new TypedExpression(code, in);
+      name.local().ifPresentOrElse(this::visitLocal, () -> visitName(name));
     } else if (code instanceof Expression.Call call && TAKING.contains(call.name())) {
       call.scope().flatMap(Expression::variableName).ifPresent(variables::add);
     } else if (code instanceof Expression.Call
@@ -89,7 +88,7 @@ public final class ConditionInputs {
 
   private void visitOwnCall(Expression.Call call, TypeSymbol in) {
     call.arguments().forEach(argument -> visit(argument, in));
-    visitMethods(in.methods(call.name(), call.arguments().size()));
+    visitMethods(new TypedExpression(call, in).callees().found());
   }
 
   /** Visits the value that a variable of the slice gets. */
@@ -107,37 +106,37 @@ public final class ConditionInputs {
     return value instanceof Expression.Binary binary && ARITHMETIC.contains(binary.operator());
   }
 
-  /** Two conditions that read the same constant have nothing in common. */
-  private void visitName(String name, TypeSymbol in) {
-    boolean changes = SharedState.isIn(name, in) || SharedState.mayBeIn(name, in);
-    if (changes || in.fieldInScope(name).filter(it -> it.declaration().isStatic()).isEmpty()) {
-      variables.add(name);
+  /**
+   * Notes a field or a class. A constant is left out, since two conditions that read it have
+   * nothing in common.
+   */
+  private void visitName(TypedExpression name) {
+    boolean changes = SharedState.isIn(name) || SharedState.mayBeIn(name);
+    if (changes || name.field().filter(it -> it.declaration().isStatic()).isEmpty()) {
+      name.expression().variableName().ifPresent(variables::add);
     }
     external &= !changes;
   }
 
-  private void visitLocal(Variable local, TypeSymbol in) {
+  private void visitLocal(LocalSymbol symbol) {
+    Variable local = symbol.declaration();
+    TypeSymbol in = symbol.owner();
     variables.add(local.name());
     external &= !isCode(in.resolve(local.type()));
-    Optional<Method> method =
-        Syntax.declaredAround(local.site(), in).map(MethodSymbol::declaration);
+    Optional<MethodSymbol> method = Syntax.declaredAround(local.site(), in);
     if (method.isEmpty()) {
       external = false;
     } else if (followed.add(local.site())) {
-      List<Expression> assignments =
-          TreeWalk.find(Expression.class, method.get())
-              .filter(code -> code.assigned().filter(it -> it.isName(local.name())).isPresent())
-              .toList();
-      int parameter = method.get().parameters().indexOf(local);
-      boolean bound = parameter >= 0 || local.initialiser().isPresent();
+      List<TypedExpression> assignments = symbol.assignments().found();
+      boolean bound = symbol.index() >= 0 || local.initialiser().isPresent();
       external &=
           assignments.size() <= (bound ? 0 : 1)
-              && !isCaught(local, method.get())
+              && !isCaught(local, method.get().declaration())
               && !isFilled(local, method.get());
-      assignments.forEach(assignment -> visitValue(assignment, in));
+      assignments.forEach(assignment -> visitValue(assignment.expression(), in));
       local.initialiser().ifPresent(value -> visitValue(value, in));
-      if (parameter >= 0) {
-        visitArgument(method.get(), parameter);
+      if (symbol.index() >= 0) {
+        visitArgument(method.get().declaration(), symbol.index());
       }
     }
   }
@@ -149,10 +148,11 @@ public final class ConditionInputs {
         || type.symbol().filter(TypeSymbol::isInterface).isPresent();
   }
 
-  private static boolean isFilled(Variable local, Method method) {
-    return TreeWalk.find(Expression.Call.class, method)
+  private static boolean isFilled(Variable local, MethodSymbol method) {
+    return TreeWalk.find(Expression.Call.class, method.declaration())
         .filter(call -> LibraryMethod.CHANGES.has(call.name()))
-        .anyMatch(call -> call.scope().filter(scope -> scope.isName(local.name())).isPresent());
+        .anyMatch(
+            call -> call.scope().filter(scope -> method.part(scope).names(local)).isPresent());
   }
 
   private static boolean isCaught(Variable local, Method method) {

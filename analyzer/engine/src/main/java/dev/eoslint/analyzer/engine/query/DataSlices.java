@@ -3,11 +3,12 @@ package dev.eoslint.analyzer.engine.query;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeParts;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.StepBack;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -29,15 +30,11 @@ public final class DataSlices {
   /** Their first argument only selects the value. */
   private static final Set<String> LOOKUPS = Set.of("get", "getOrDefault", "records", "remove");
 
-  /** An expression with the class that it stands in. */
-  public record Code(Expression expression, TypeSymbol in) {}
-
   private final List<TypeSymbol> types;
   private final Predicate<Expression.Call> isOrigin;
-  private final LocalDeclarations locals = new LocalDeclarations();
 
   /** What is stored in each local, by its declaration, and in each field, by its name. */
-  private final Map<Object, List<Code>> values = new HashMap<>();
+  private final Map<Object, List<TypedExpression>> values = new HashMap<>();
 
   /**
    * Reads the code of {@code types}.
@@ -51,18 +48,18 @@ public final class DataSlices {
   }
 
   /** Returns all expressions of the classes. */
-  public Stream<Code> all() {
+  public Stream<TypedExpression> all() {
     return types.stream()
         .flatMap(
             type ->
                 type.declaredMethods()
                     .flatMap(method -> CallStack.partsOf(method, Expression.class))
-                    .map(each -> new Code(each, type)));
+                    .map(each -> new TypedExpression(each, type)));
   }
 
   /** Returns the slice of {@code code}, which includes it. */
-  public List<Code> of(Code code) {
-    List<Code> slice = new ArrayList<>();
+  public List<TypedExpression> of(TypedExpression code) {
+    List<TypedExpression> slice = new ArrayList<>();
     add(code, slice, new HashSet<>());
     return slice;
   }
@@ -73,17 +70,10 @@ public final class DataSlices {
         .filter(method -> method.declaration().parameters().size() == call.arguments().size());
   }
 
-  /** Returns the declaration of the local or parameter that {@code code} names. */
-  public Optional<Variable> localAt(Code code) {
-    return code.expression() instanceof Expression.Name name
-        ? locals.of(name, code.in())
-        : Optional.empty();
-  }
-
-  private void add(Code code, List<Code> slice, Set<Object> followed) {
+  private void add(TypedExpression code, List<TypedExpression> slice, Set<Object> followed) {
     slice.add(code);
     Expression expression = code.expression();
-    List<Code> inputs = new ArrayList<>();
+    List<TypedExpression> inputs = new ArrayList<>();
     List<Expression> parts = new ArrayList<>(TreeParts.of(expression));
     if (expression instanceof Expression.Call call) {
       if (isOrigin.test(call)) {
@@ -91,38 +81,27 @@ public final class DataSlices {
       } else if (LOOKUPS.contains(call.name()) && !call.arguments().isEmpty()) {
         parts.remove(call.arguments().get(0));
       }
-      targetsOf(call).filter(followed::add).forEach(method -> inputs.addAll(resultsOf(method)));
-    } else if (expression instanceof Expression.Lambda lambda) {
-      parts.addAll(resultsOf(lambda));
+      targetsOf(call)
+          .filter(followed::add)
+          .forEach(method -> inputs.addAll(StepBack.toResults(method)));
+    } else if (expression instanceof Expression.Lambda) {
+      inputs.addAll(StepBack.toResults(code));
     } else if (expression.lastName().isPresent()) {
       variableOf(code)
           .filter(followed::add)
           .ifPresent(variable -> inputs.addAll(values.getOrDefault(variable, List.of())));
     }
-    parts.forEach(part -> inputs.add(new Code(part, code.in())));
+    parts.forEach(part -> inputs.add(new TypedExpression(part, code.in())));
     inputs.forEach(input -> add(input, slice, followed));
   }
 
-  private static List<Code> resultsOf(MethodSymbol method) {
-    return CallStack.partsOf(method, Statement.Return.class)
-        .flatMap(exit -> exit.value().stream())
-        .map(value -> new Code(value, method.owner()))
-        .toList();
-  }
-
-  private static List<Expression> resultsOf(Expression.Lambda lambda) {
-    return lambda.body() instanceof Statement.ExpressionStatement only
-        ? List.of(only.expression())
-        : TreeWalk.find(Statement.Return.class, lambda.body())
-            .flatMap(exit -> exit.value().stream())
-            .toList();
-  }
-
   /** An element stands for its array. */
-  private Optional<Object> variableOf(Code code) {
+  private Optional<Object> variableOf(TypedExpression code) {
     return code.expression() instanceof Expression.ArrayAccess element
-        ? variableOf(new Code(element.array(), code.in()))
-        : localAt(code).<Object>map(Variable::site).or(() -> code.expression().lastName());
+        ? variableOf(new TypedExpression(element.array(), code.in()))
+        : code.local()
+            .<Object>map(local -> local.declaration().site())
+            .or(() -> code.expression().lastName());
   }
 
   private void read(TypeSymbol type) {
@@ -177,10 +156,12 @@ public final class DataSlices {
   }
 
   private void storeIn(Expression target, Expression value, TypeSymbol in) {
-    variableOf(new Code(target, in)).ifPresent(variable -> store(variable, value, in));
+    variableOf(new TypedExpression(target, in)).ifPresent(variable -> store(variable, value, in));
   }
 
   private void store(Object variable, Expression value, TypeSymbol in) {
-    values.computeIfAbsent(variable, first -> new ArrayList<>()).add(new Code(value, in));
+    values
+        .computeIfAbsent(variable, first -> new ArrayList<>())
+        .add(new TypedExpression(value, in));
   }
 }

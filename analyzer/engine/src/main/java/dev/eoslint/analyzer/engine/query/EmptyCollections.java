@@ -6,12 +6,13 @@ import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeParts;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
-import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.LocalSymbol;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -45,7 +46,7 @@ public record EmptyCollections(Frame frame) {
   /** Returns whether {@code collection}, an expression of a running method, has no elements. */
   public boolean contains(Expression collection) {
     return Syntax.methodAround(collection.site(), frame)
-        .flatMap(method -> kindOf(new ArgumentOrigins.Code(collection, method), 0))
+        .flatMap(method -> kindOf(method.part(collection), 0))
         .isPresent();
   }
 
@@ -55,11 +56,11 @@ public record EmptyCollections(Frame frame) {
   }
 
   /** Returns nothing unless it is empty. */
-  private Optional<Kind> kindOf(ArgumentOrigins.Code code, int steps) {
+  private Optional<Kind> kindOf(TypedExpression code, int steps) {
     if (steps > MOST_STEPS) {
       return Optional.empty();
     } else if (code.expression() instanceof Expression.Creation made) {
-      String type = code.in().owner().resolve(made.type()).name();
+      String type = code.in().resolve(made.type()).name();
       return Optional.of(Kind.MUTABLE)
           .filter(
               any ->
@@ -87,13 +88,13 @@ public record EmptyCollections(Frame frame) {
         : Optional.empty();
   }
 
-  private Optional<Kind> ofCall(Expression.Call call, ArgumentOrigins.Code code, int steps) {
-    if (isEmptyFactory(call, code.in().owner())) {
+  private Optional<Kind> ofCall(Expression.Call call, TypedExpression code, int steps) {
+    if (isEmptyFactory(call, code.in())) {
       return Optional.of(Kind.IMMUTABLE);
     } else if (call.scope().isEmpty()) {
-      return resultOf(call, code.in().owner()).flatMap(result -> kindOf(result, steps + 1));
+      return resultOf(code).flatMap(result -> kindOf(result, steps + 1));
     }
-    ArgumentOrigins.Code receiver = code.with(call.scope().get());
+    TypedExpression receiver = code.part(call.scope().get());
     return keepsEmpty(call.name()) || collectsElements(call)
         ? kindOf(receiver, steps + 1).map(any -> Kind.MUTABLE)
         : componentOf(receiver, call.name(), steps)
@@ -102,9 +103,9 @@ public record EmptyCollections(Frame frame) {
   }
 
   /** Returns what a helper without parameters returns at once. */
-  private static Optional<ArgumentOrigins.Code> resultOf(Expression.Call call, TypeSymbol in) {
-    return in.methods(call.name(), 0).stream()
-        .filter(helper -> call.arguments().isEmpty() && in.runsOnly(helper))
+  private static Optional<TypedExpression> resultOf(TypedExpression call) {
+    return call.ownCallees().stream()
+        .filter(helper -> call.expression().arguments().isEmpty() && call.in().runsOnly(helper))
         .findFirst()
         .flatMap(
             helper ->
@@ -117,19 +118,18 @@ public record EmptyCollections(Frame frame) {
                             first instanceof Statement.Return exit
                                 ? exit.value()
                                 : Optional.empty())
-                    .map(result -> new ArgumentOrigins.Code(result, helper)));
+                    .map(helper::part));
   }
 
   /** Returns what a running method has passed for a component of the record that it has made. */
-  private Optional<ArgumentOrigins.Code> componentOf(
-      ArgumentOrigins.Code record, String name, int steps) {
+  private Optional<TypedExpression> componentOf(TypedExpression record, String name, int steps) {
     if (!(record.expression() instanceof Expression.Creation made)) {
       return onlyValueOf(record)
           .filter(any -> steps < MOST_STEPS)
           .flatMap(value -> componentOf(value, name, steps + 1));
     }
     List<String> components =
-        record.in().owner().resolve(made.type()).symbol().stream()
+        record.in().resolve(made.type()).symbol().stream()
             .filter(type -> type.declaration().kind() == TypeDeclaration.Kind.RECORD)
             .filter(
                 type ->
@@ -140,15 +140,13 @@ public record EmptyCollections(Frame frame) {
             .map(field -> field.declaration().name())
             .toList();
     return components.contains(name) && components.size() == made.arguments().size()
-        ? Optional.of(record.with(made.arguments().get(components.indexOf(name))))
+        ? Optional.of(record.part(made.arguments().get(components.indexOf(name))))
         : Optional.empty();
   }
 
-  private Optional<Kind> ofVariable(Expression.Name name, ArgumentOrigins.Code use, int steps) {
-    if (new LocalDeclarations().of(name, use.in().owner()).isEmpty()) {
-      return use.in()
-          .owner()
-          .fieldInScope(name.identifier())
+  private Optional<Kind> ofVariable(Expression.Name name, TypedExpression use, int steps) {
+    if (use.local().isEmpty()) {
+      return use.field()
           .filter(
               field ->
                   field.declaration().isFinal()
@@ -163,33 +161,29 @@ public record EmptyCollections(Frame frame) {
           .map(any -> Kind.IMMUTABLE);
     }
     return unassigned(use)
-        .filter(variable -> new ArgumentOrigins(frame).isLeftOut(variable, use.in()))
+        .filter(new ArgumentOrigins(frame)::isLeftOut)
         .map(any -> Kind.IMMUTABLE)
         .or(() -> onlyValueOf(use).flatMap(value -> kindOf(value, steps + 1)))
-        .filter(kind -> kind == Kind.IMMUTABLE || isOnlyRead(name, use.in()));
+        .filter(
+            kind ->
+                kind == Kind.IMMUTABLE
+                    || Syntax.declaredAround(name.site(), use.in())
+                        .filter(method -> isOnlyRead(name, method))
+                        .isPresent());
   }
 
-  private Optional<ArgumentOrigins.Code> onlyValueOf(ArgumentOrigins.Code use) {
+  private Optional<TypedExpression> onlyValueOf(TypedExpression use) {
     return unassigned(use)
         .flatMap(
             variable ->
-                variable
-                    .initialiser()
-                    .map(use::with)
-                    .or(() -> new ArgumentOrigins(frame).argumentFor(use)));
+                variable.initializer().or(() -> new ArgumentOrigins(frame).argumentFor(use)));
   }
 
   /**
    * Returns the local variable or parameter that {@code use} names, if it keeps its first value.
    */
-  private static Optional<Variable> unassigned(ArgumentOrigins.Code use) {
-    return use.expression() instanceof Expression.Name name
-            && use.variable().equals(new LocalDeclarations().of(name, use.in().owner()))
-            && CallStack.partsOf(use.in(), Expression.class)
-                .flatMap(code -> code.assigned().stream())
-                .noneMatch(target -> target.isName(name.identifier()))
-        ? use.variable()
-        : Optional.empty();
+  private static Optional<LocalSymbol> unassigned(TypedExpression use) {
+    return use.local().filter(local -> local.assignments().found().isEmpty());
   }
 
   private static boolean isEmptyFactory(Expression.Call call, TypeSymbol in) {
@@ -221,7 +215,10 @@ public record EmptyCollections(Frame frame) {
             .map(Expression::site)
             .collect(Collectors.toSet());
     return CallStack.partsOf(method, Expression.Name.class)
-        .allMatch(name -> !name.isName(use.identifier()) || reads.contains(name.site()));
+        .allMatch(
+            name ->
+                !method.part(name).local().equals(method.part(use).local())
+                    || reads.contains(name.site()));
   }
 
   private static Stream<Expression> readBy(Expression code) {

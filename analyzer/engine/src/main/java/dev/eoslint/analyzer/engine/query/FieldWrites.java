@@ -9,9 +9,11 @@ import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.LocalSymbol;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -212,17 +214,7 @@ public final class FieldWrites {
   }
 
   private static boolean means(Expression target, FieldSymbol field, Use use) {
-    String name = field.declaration().name();
-    boolean local =
-        target instanceof Expression.Name
-            && Stream.concat(
-                    use.method().stream().flatMap(method -> method.parameters().stream()),
-                    LocalDeclarations.in(use.code()).stream())
-                .anyMatch(variable -> variable.name().equals(name));
-    return StaticAssignments.names(target, name)
-        && !local
-        && (target.variableName().isEmpty()
-            || use.in().fieldInScope(name).map(field::equals).orElse(true));
+    return new TypedExpression(target, use.in()).mayName(field);
   }
 
   /**
@@ -301,7 +293,13 @@ public final class FieldWrites {
     return part.variableName()
         .map(
             name ->
-                use.in().field(name).filter(field -> !field.declaration().isStatic()).isPresent())
+                new TypedExpression(part, use.in())
+                    .field()
+                    .filter(
+                        field ->
+                            !field.declaration().isStatic()
+                                && use.in().lineage().contains(field.owner()))
+                    .isPresent())
         .orElseGet(
             () ->
                 CallStack.isOnSelf(part)
@@ -342,22 +340,20 @@ public final class FieldWrites {
 
   /** A factory of a library often has the same setter as the settings that it is made from. */
   private static boolean isOnLibraryObject(Use call, TypeSymbol owner) {
-    return receiverOf(call.expression()).orElse(null) instanceof Expression.Name name
-        && new LocalDeclarations()
-            .of(name, call.in())
-            .map(
-                local ->
-                    local.initialiser().orElse(null) instanceof Expression.Creation made
-                        ? made.type()
-                        : local.type())
-            .filter(type -> !type.name().equals("var"))
-            .map(call.in()::resolve)
-            .filter(
-                type ->
-                    type.symbol().isEmpty()
-                        && !type.isVariable()
-                        && !owner.superTypeNames().contains(type.name()))
-            .isPresent();
+    return localOf(call.expression(), call)
+        .map(
+            local ->
+                local.initialiser().orElse(null) instanceof Expression.Creation made
+                    ? made.type()
+                    : local.type())
+        .filter(type -> !type.name().equals("var"))
+        .map(call.in()::resolve)
+        .filter(
+            type ->
+                type.symbol().isEmpty()
+                    && !type.isVariable()
+                    && !owner.superTypeNames().contains(type.name()))
+        .isPresent();
   }
 
   /**
@@ -399,16 +395,11 @@ public final class FieldWrites {
    * Returns whether {@code member} is taken from a new local object that nothing else has got yet.
    */
   private static boolean fillsNewObject(Expression member, Use use) {
-    Optional<String> name = receiverOf(member).flatMap(Expression::simpleName);
     Optional<Variable> local =
-        LocalDeclarations.in(use.code()).stream()
+        localOf(member, use)
             .filter(
                 each ->
-                    name.filter(each.name()::equals).isPresent()
-                        && each.initialiser()
-                            .filter(Expression.Creation.class::isInstance)
-                            .isPresent())
-            .findFirst();
+                    each.initialiser().filter(Expression.Creation.class::isInstance).isPresent());
     if (local.isEmpty()
         || isInFunction(member, use.code())
         || TreeWalk.find(Statement.Loop.class, use.code())
@@ -424,8 +415,18 @@ public final class FieldWrites {
             .map(Expression::site)
             .collect(Collectors.toSet());
     return TreeWalk.find(Expression.Name.class, use.code())
-        .filter(each -> each.simpleName().equals(name) && each.site().compareTo(member.site()) < 0)
+        .filter(
+            each ->
+                each.site().compareTo(member.site()) < 0
+                    && new TypedExpression(each, use.in()).names(local.get()))
         .allMatch(each -> receivers.contains(each.site()) && !isInFunction(each, use.code()));
+  }
+
+  /** Returns the local variable that a member is taken from. */
+  private static Optional<Variable> localOf(Expression member, Use use) {
+    return receiverOf(member)
+        .flatMap(holder -> new TypedExpression(holder, use.in()).local())
+        .map(LocalSymbol::declaration);
   }
 
   private static Optional<Expression> receiverOf(Expression member) {

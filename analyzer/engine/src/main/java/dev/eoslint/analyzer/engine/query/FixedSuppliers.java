@@ -6,12 +6,14 @@ import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.LocalSymbol;
+import dev.eoslint.analyzer.symbols.StepBack;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -74,15 +76,12 @@ public final class FixedSuppliers {
     if (supplier.orElse(null) instanceof Expression.Call outer) {
       return isAskedBy(outer, in)
           && askedBy(outer)
-              .flatMap(Expression::variableName)
-              .flatMap(in::fieldInScope)
+              .flatMap(it -> new TypedExpression(it, in).ownField())
               .filter(field -> typeBehind(field).simpleName().equals("Supplier"))
               .isPresent();
     }
-    Optional<Variable> local =
-        supplier.orElse(null) instanceof Expression.Name name
-            ? new LocalDeclarations().of(name, in)
-            : Optional.empty();
+    Optional<TypedExpression> holder = supplier.map(it -> new TypedExpression(it, in));
+    Optional<Variable> local = holder.flatMap(TypedExpression::local).map(LocalSymbol::declaration);
     return local.isPresent()
         ? local
             .get()
@@ -90,9 +89,8 @@ public final class FixedSuppliers {
             .map(value -> OwnHelpers.resultOf(value, in).orElse(value))
             .flatMap(value -> valueOf(value, in))
             .isPresent()
-        : supplier
-            .flatMap(Expression::variableName)
-            .flatMap(in::fieldInScope)
+        : holder
+            .flatMap(TypedExpression::ownField)
             .filter(field -> !valuesOf(field).isEmpty())
             .isPresent();
   }
@@ -120,7 +118,7 @@ public final class FixedSuppliers {
    * Returns the {@code x} of {@code memoize(() -> x)}, or of {@code () -> x} if it never changes.
    */
   public static Optional<Expression> valueOf(Expression code, TypeSymbol in) {
-    List<Expression> arguments = Syntax.argumentsOf(code);
+    List<Expression> arguments = code.arguments();
     if (arguments.size() == 1) {
       return resultOf(arguments.get(0)).filter(any -> memoizes(code, in));
     }
@@ -128,20 +126,15 @@ public final class FixedSuppliers {
   }
 
   private static boolean isFixed(Expression value, TypeSymbol in) {
-    if (value instanceof Expression.Name name) {
-      return new LocalDeclarations().of(name, in).isPresent()
-          || in.fieldInScope(name.identifier()).filter(FieldWrites::isFinal).isPresent();
-    } else if (value instanceof Expression.Select select) {
-      return select
-          .scope()
-          .dottedName()
-          .flatMap(in::resolveName)
-          .flatMap(JavaType::symbol)
-          .flatMap(owner -> owner.field(select.name()))
-          .filter(FieldWrites::isFinal)
-          .isPresent();
-    }
-    return value instanceof Expression.Literal;
+    TypedExpression code = new TypedExpression(value, in);
+    return value instanceof Expression.Literal
+        || code.local().isPresent()
+        || code.field()
+            .filter(
+                field ->
+                    FieldWrites.isFinal(field)
+                        && (value instanceof Expression.Name || field.declaration().isStatic()))
+            .isPresent();
   }
 
   /** Returns the type of the value of a field, or of what the fixed supplier in it hands out. */
@@ -155,23 +148,8 @@ public final class FixedSuppliers {
     if (!type.simpleName().equals("Supplier") || type.arguments().size() != 1) {
       return List.of();
     }
-    TypeSymbol owner = field.owner();
-    Stream<TypeSymbol> writers =
-        field.declaration().isFinal() || field.declaration().modifiers().contains("private")
-            ? Stream.of(owner)
-            : Stream.concat(Stream.of(owner), owner.project().subtypesOf(owner));
     List<Optional<Expression>> values =
-        Stream.concat(
-                field.declaration().initialiser().map(it -> valueOf(it, owner)).stream(),
-                writers.flatMap(
-                    writer ->
-                        TreeWalk.findMentioning(
-                                field.declaration().name(),
-                                Expression.Assignment.class,
-                                writer.declaration())
-                            .filter(it -> Syntax.names(it.target(), field.declaration().name()))
-                            .map(it -> valueOf(it.value(), writer))))
-            .toList();
+        StepBack.toValues(field).stream().map(it -> valueOf(it.expression(), it.in())).toList();
     return values.stream().allMatch(Optional::isPresent)
         ? values.stream().flatMap(Optional::stream).toList()
         : List.of();
@@ -179,7 +157,7 @@ public final class FixedSuppliers {
 
   /** Returns the function of a memoizing supplier that {@code code} makes. */
   public static Optional<Expression> memoizedBy(Expression code, TypeSymbol in) {
-    List<Expression> arguments = Syntax.argumentsOf(code);
+    List<Expression> arguments = code.arguments();
     return arguments.size() == 1 && isFunction(arguments.get(0)) && memoizes(code, in)
         ? Optional.of(arguments.get(0))
         : Optional.empty();

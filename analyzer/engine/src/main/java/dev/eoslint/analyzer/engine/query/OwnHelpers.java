@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.knowledge.library.SystemClock;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -46,8 +47,7 @@ public final class OwnHelpers {
 
   /** Returns the method that {@code call} runs, if it is of its own class and cannot be another. */
   public static Optional<MethodSymbol> targetOf(Expression.Call call, TypeSymbol in) {
-    List<MethodSymbol> methods =
-        CallStack.isOnSelf(call) ? in.methods(call.name(), call.arguments().size()) : List.of();
+    List<MethodSymbol> methods = new TypedExpression(call, in).ownCallees();
     return methods.size() == 1 && in.runsOnly(methods.get(0))
         ? Optional.of(methods.get(0))
         : Optional.empty();

@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,8 +55,7 @@ public final class PollLoops {
     }
     Stream.concat(
             onSameThread(Expression.Call.class, code, Expression::site)
-                .filter(call -> call.scope().stream().allMatch(Expression.This.class::isInstance))
-                .flatMap(call -> type.methods(call.name(), call.arguments().size()).stream())
+                .flatMap(call -> new TypedExpression(call, type).ownCallees().stream())
                 .map(MethodSymbol::declaration),
             onSameThread(Expression.MethodReference.class, code, Expression::site)
                 .filter(reference -> reference.scope() instanceof Expression.This)

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.model.CommonPart;
 import dev.eoslint.analyzer.model.Provenance;
 import dev.eoslint.analyzer.model.Value;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -43,7 +44,7 @@ public final class RangeIndexes {
             Syntax.partsOf(number).stream(),
             origins.at(number.site()).stream()
                 .flatMap(code -> origins.partsOf(code).stream())
-                .map(ArgumentOrigins.Code::expression))
+                .map(TypedExpression::expression))
         .flatMap(
             part ->
                 (part instanceof Expression.Call call ? Optional.of(call.name()) : part.lastName())

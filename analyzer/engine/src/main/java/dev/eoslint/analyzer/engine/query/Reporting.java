@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.knowledge.library.ReportingMethods;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -92,10 +93,8 @@ public record Reporting(List<LibrarySemantics> semantics) {
 
   /** Returns the overloads that a call may run; none if a subclass could do more in one. */
   private static List<MethodSymbol> helpersOf(Expression.Call call, TypeSymbol type) {
-    List<MethodSymbol> methods = type.methods(call.name(), call.arguments().size());
-    return CallStack.isOnSelf(call) && methods.stream().allMatch(type::runsOnly)
-        ? methods
-        : List.of();
+    List<MethodSymbol> methods = new TypedExpression(call, type).ownCallees();
+    return methods.stream().allMatch(type::runsOnly) ? methods : List.of();
   }
 
   /** {@code log.warn("Kept: {}", rejected.add(record))} does more than to write a log. */

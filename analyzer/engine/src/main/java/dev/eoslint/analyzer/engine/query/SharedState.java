@@ -3,13 +3,13 @@ package dev.eoslint.analyzer.engine.query;
 import dev.eoslint.analyzer.engine.domain.ScalarType;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
-import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.LocalSymbol;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.HashSet;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -21,59 +21,48 @@ import java.util.stream.Stream;
 final class SharedState {
   private final Set<String> variables = new HashSet<>();
   private final Set<MethodSymbol> followed = new HashSet<>();
-  private final LocalDeclarations locals = new LocalDeclarations();
 
   private SharedState() {}
 
   /** Returns the variables with such state that {@code code} is, or that its own method uses. */
   static Set<String> usedBy(Expression code, TypeSymbol in) {
     SharedState found = new SharedState();
-    found.visit(code, in);
+    found.visit(new TypedExpression(code, in));
     return found.variables;
   }
 
-  private void visit(Expression code, TypeSymbol in) {
-    if (code instanceof Expression.Call call && CallStack.isOnSelf(call)) {
-      in.methods(call.name(), call.arguments().size()).stream()
-          .filter(followed::add)
-          .forEach(
-              method ->
-                  CallStack.partsOf(method, Expression.class)
-                      .forEach(part -> visit(part, method.owner())));
-    }
-    code.variableName().filter(name -> isShared(code, name, in)).ifPresent(variables::add);
+  private void visit(TypedExpression code) {
+    code.ownCallees().stream()
+        .filter(followed::add)
+        .forEach(method -> method.partsOf(Expression.class).forEach(this::visit));
+    code.expression()
+        .variableName()
+        .filter(name -> code.local().map(SharedState::isShared).orElseGet(() -> isIn(code)))
+        .ifPresent(variables::add);
   }
 
-  private boolean isShared(Expression code, String name, TypeSymbol in) {
-    Optional<Variable> local =
-        code instanceof Expression.Name simple ? locals.of(simple, in) : Optional.empty();
-    if (local.isPresent()) {
-      JavaType type = in.resolve(local.get().type());
-      return local.get().type().isInferred()
-          || type.name().startsWith("java.util.concurrent.")
-          || type.symbol().filter(SharedState::declaresState).isPresent();
-    }
-    return isIn(name, in);
+  private static boolean isShared(LocalSymbol local) {
+    JavaType type = local.owner().resolve(local.declaration().type());
+    return local.declaration().type().isInferred()
+        || type.name().startsWith("java.util.concurrent.")
+        || type.symbol().filter(SharedState::declaresState).isPresent();
   }
 
   /** Returns whether a field can change, or a class of that name has members that can. */
-  static boolean isIn(String name, TypeSymbol scope) {
-    return scope
-        .fieldInScope(name)
+  static boolean isIn(TypedExpression name) {
+    return name.field()
         .map(field -> isVariable(field) || hasState(FixedSuppliers.typeBehind(field)))
         .orElseGet(
             () ->
-                scope
-                    .resolveName(name)
+                name.type()
                     .flatMap(JavaType::symbol)
                     .filter(SharedState::declaresState)
                     .isPresent());
   }
 
   /** Returns whether a field holds an object of a library, which may be a counter or a set. */
-  static boolean mayBeIn(String name, TypeSymbol scope) {
-    return scope
-        .fieldInScope(name)
+  static boolean mayBeIn(TypedExpression name) {
+    return name.field()
         .map(FixedSuppliers::typeBehind)
         .filter(type -> type.symbol().isEmpty() && type.name().contains("."))
         .filter(type -> !type.name().startsWith("java.time."))

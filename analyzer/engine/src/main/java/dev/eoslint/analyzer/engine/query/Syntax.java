@@ -12,6 +12,7 @@ import dev.eoslint.analyzer.knowledge.library.ReactiveOperator;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -132,12 +133,15 @@ public final class Syntax {
     return TreeWalk.find(Statement.class, code).toList();
   }
 
-  /** Returns the first value of the local variable that {@code name} means at {@code site}. */
-  public static Optional<Expression> initialiserOf(String name, Site site, Frame frame) {
-    return localsAround(site, frame)
-        .filter(local -> local.name().equals(name) && local.site().compareTo(site) < 0)
-        .reduce((earlier, later) -> later)
-        .flatMap(Variable::initialiser);
+  /** Returns an expression of a running method together with its class. */
+  public static TypedExpression typed(Expression code, Frame frame) {
+    return new TypedExpression(
+        code, methodAround(code.site(), frame).map(MethodSymbol::owner).orElse(frame.type()));
+  }
+
+  /** Returns the first value of the local variable that an expression of a running method names. */
+  public static Optional<Expression> initialiserOf(Expression name, Frame frame) {
+    return typed(name, frame).local().flatMap(local -> local.declaration().initialiser());
   }
 
   /** Returns whether nothing uses the result of a call, other than to wait for it. */
@@ -186,7 +190,7 @@ public final class Syntax {
   public static Stream<Expression> argumentsAt(Site site, Frame frame) {
     return expressionsAround(site, frame).stream()
         .filter(each -> each.site().equals(site))
-        .flatMap(each -> argumentsOf(each).stream());
+        .flatMap(each -> each.arguments().stream());
   }
 
   /** Returns what the call at {@code site} is made on. */
@@ -203,13 +207,6 @@ public final class Syntax {
                             ? Stream.of(element.array())
                             : Stream.empty())
         .findFirst();
-  }
-
-  public static List<Expression> argumentsOf(Expression code) {
-    if (code instanceof Expression.Creation creation) {
-      return creation.arguments();
-    }
-    return code instanceof Expression.Call call ? call.arguments() : List.of();
   }
 
   public static boolean runsForEffect(String method) {

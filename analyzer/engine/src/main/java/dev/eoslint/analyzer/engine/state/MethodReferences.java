@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.List;
 import java.util.Optional;
 
@@ -48,9 +49,8 @@ public final class MethodReferences {
           .map(Instance::type)
           .or(() -> local.get().typeIfOpaque().flatMap(JavaType::symbol));
     }
-    return scope
-        .variableName()
-        .flatMap(closure.in()::fieldInScope)
+    return new TypedExpression(scope, closure.in())
+        .ownField()
         .flatMap(field -> field.type().symbol());
   }
 

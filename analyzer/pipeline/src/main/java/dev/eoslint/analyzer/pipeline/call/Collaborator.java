@@ -72,7 +72,7 @@ record Collaborator(String name, Reach reach, Guesser guesser) {
         .flatMap(body -> Syntax.expressionsIn(body).stream())
         .anyMatch(
             code ->
-                Syntax.argumentsOf(code).stream().anyMatch(it -> Syntax.names(it, variable))
+                code.arguments().stream().anyMatch(it -> Syntax.names(it, variable))
                     || (code instanceof Expression.Call getter
                         && Guess.PAYLOAD_GETTER.matches(getter.name())
                         && getter.arguments().isEmpty()
@@ -91,9 +91,7 @@ record Collaborator(String name, Reach reach, Guesser guesser) {
   }
 
   private static Expression valueOf(Expression receiver, UnfollowedCall call) {
-    return receiver instanceof Expression.Name local
-        ? Syntax.initialiserOf(local.identifier(), call.site(), call.frame()).orElse(receiver)
-        : receiver;
+    return Syntax.initialiserOf(receiver, call.frame()).orElse(receiver);
   }
 
   private static boolean isLink(Expression code) {
@@ -123,8 +121,8 @@ record Collaborator(String name, Reach reach, Guesser guesser) {
             .map(JavaType::simpleName)
             .or(
                 () ->
-                    variable
-                        .flatMap(call.frame().type()::fieldInScope)
+                    Syntax.typed(link, call.frame())
+                        .ownField()
                         .map(field -> field.declaration().type().simpleName()))
             .or(() -> variable)
             .orElse("");

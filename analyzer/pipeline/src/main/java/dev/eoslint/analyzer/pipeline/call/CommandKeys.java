@@ -8,8 +8,6 @@ import dev.eoslint.analyzer.dialect.effect.origin.Origin;
 import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.query.ArgumentOrigins;
-import dev.eoslint.analyzer.engine.query.ArgumentOrigins.Code;
-import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Variable;
@@ -18,6 +16,7 @@ import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.ConstantTexts;
 import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -53,7 +52,7 @@ final class CommandKeys {
     return Stream.concat(
             passedBy(command).stream(),
             origins.at(command.site()).stream()
-                .flatMap(CommandKeys::operandsOf)
+                .flatMap(call -> Stream.concat(call.arguments(), call.receiver().stream()))
                 .flatMap(operand -> origins.inputsOf(operand).stream())
                 .flatMap(
                     input -> stored.getOrDefault(input.expression().site(), List.of()).stream()))
@@ -64,11 +63,12 @@ final class CommandKeys {
   private List<IdempotencyKey> passedBy(Invocation call) {
     List<IdempotencyKey> keys = new ArrayList<>();
     ArgumentOrigins origins = new ArgumentOrigins(call.frame());
-    List<Code> written =
-        origins.at(call.site()).stream().flatMap(CommandKeys::argumentsOf).toList();
+    List<TypedExpression> written =
+        origins.at(call.site()).stream().flatMap(TypedExpression::arguments).toList();
     for (int index = 0; index < call.arguments().size(); index++) {
       AbstractValue value = call.arguments().get(index);
-      List<Code> code = index < written.size() ? origins.of(written.get(index)) : List.of();
+      List<TypedExpression> code =
+          index < written.size() ? origins.of(written.get(index)) : List.of();
       namesOf(index, code, call)
           .filter(CommandKeys::isKey)
           .findFirst()
@@ -103,7 +103,7 @@ final class CommandKeys {
     return keys;
   }
 
-  private Optional<AbstractValue> wrappedRandom(List<Code> key) {
+  private Optional<AbstractValue> wrappedRandom(List<TypedExpression> key) {
     return key.stream()
         .flatMap(code -> Stream.ofNullable(random.get(code.expression().site())))
         .findFirst();
@@ -117,7 +117,7 @@ final class CommandKeys {
   /**
    * A value is named by its parameter, its variable or getter, its setter, or the header before it.
    */
-  private static Stream<String> namesOf(int index, List<Code> code, Invocation call) {
+  private static Stream<String> namesOf(int index, List<TypedExpression> code, Invocation call) {
     Optional<String> parameter =
         call.type().flatMap(JavaType::symbol).stream()
             .flatMap(type -> type.methods(call.method(), call.arguments().size()).stream())
@@ -134,7 +134,7 @@ final class CommandKeys {
         code.stream().flatMap(CommandKeys::namesIn));
   }
 
-  private static Stream<String> namesIn(Code code) {
+  private static Stream<String> namesIn(TypedExpression code) {
     Expression value = code.expression();
     if (value instanceof Expression.Call getter) {
       if (!Guess.VALUE_WRAPPER.matches(getter.name())) {
@@ -144,29 +144,16 @@ final class CommandKeys {
           .flatMap(
               part ->
                   Stream.concat(
-                      ConstantTexts.of(part, code.in().owner()).stream(),
-                      namesIn(code.with(part))));
+                      ConstantTexts.of(part, code.in()).stream(), namesIn(code.part(part))));
     } else if (value instanceof Expression.Creation made) {
       return made.type().simpleName().equals("String")
-          ? argumentsOf(code).flatMap(CommandKeys::namesIn)
+          ? code.arguments().flatMap(CommandKeys::namesIn)
           : Stream.of(made.type().simpleName());
     } else if (value instanceof Expression.Binary text) {
-      return Stream.of(text.left(), text.right()).map(code::with).flatMap(CommandKeys::namesIn);
+      return Stream.of(text.left(), text.right()).map(code::part).flatMap(CommandKeys::namesIn);
     }
     return value instanceof Expression.Select field
         ? Stream.of(field.name())
         : value.variableName().stream();
-  }
-
-  private static Stream<Code> argumentsOf(Code call) {
-    return Syntax.argumentsOf(call.expression()).stream().map(call::with);
-  }
-
-  private static Stream<Code> operandsOf(Code call) {
-    return Stream.concat(
-        argumentsOf(call),
-        call.expression() instanceof Expression.Call made
-            ? made.scope().map(call::with).stream()
-            : Stream.empty());
   }
 }

@@ -25,9 +25,7 @@ final class DataOrigins {
 
   private static boolean isData(Expression value, Frame frame) {
     if (!(value instanceof Expression.Call call)) {
-      return value
-          .simpleName()
-          .flatMap(name -> Syntax.initialiserOf(name, value.site(), frame))
+      return Syntax.initialiserOf(value, frame)
           .filter(first -> !first.site().contains(value.site()) && isData(first, frame))
           .isPresent();
     }
@@ -35,8 +33,8 @@ final class DataOrigins {
     if (call.name().equals("newBuilder")) {
       return owner.filter(type -> !Guess.CLIENT_WITH_BUILDER.matches(type)).isPresent();
     } else if (call.name().equals("get")) {
-      return owner
-          .flatMap(frame.type()::fieldInScope)
+      return call.scope()
+          .flatMap(store -> Syntax.typed(store, frame).ownField())
           .filter(it -> StateStores.isStore(it.type().name()))
           .isPresent();
     }

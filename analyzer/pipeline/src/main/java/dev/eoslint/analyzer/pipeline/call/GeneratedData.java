@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.List;
 import java.util.Set;
 
@@ -52,7 +53,13 @@ final class GeneratedData {
   private static boolean isOnClient(Expression.Call call, TypeSymbol owner) {
     return call.scope()
         .flatMap(Expression::variableName)
-        .map(name -> owner.field(name).map(field -> field.type().name()).orElse(name))
+        .map(
+            name ->
+                new TypedExpression(call, owner)
+                    .receiver()
+                    .flatMap(TypedExpression::field)
+                    .map(field -> field.type().name())
+                    .orElse(name))
         .filter(type -> type.startsWith("java.util.") || type.endsWith("JsonNullable"))
         .isEmpty();
   }

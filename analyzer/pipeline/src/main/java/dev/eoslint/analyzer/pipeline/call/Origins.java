@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.pipeline.call;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.Optional;
 
 /**
@@ -21,9 +22,9 @@ public final class Origins {
     return receiver instanceof Expression.Call accessor && accessor.arguments().isEmpty()
         ? accessor
             .scope()
+            .filter(scope -> new TypedExpression(scope, in).variable().isEmpty())
             .flatMap(Expression::simpleName)
-            .filter(
-                name -> Character.isUpperCase(name.charAt(0)) && in.fieldInScope(name).isEmpty())
+            .filter(name -> Character.isUpperCase(name.charAt(0)))
             .flatMap(in::resolveName)
             .filter(type -> type.symbol().isEmpty())
         : Optional.empty();

@@ -20,6 +20,7 @@ import dev.eoslint.analyzer.knowledge.names.Guesser;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.pipeline.call.KnownCalls.OutwardCall;
 import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.LocalSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.Optional;
 import java.util.Set;
@@ -149,8 +150,7 @@ public record UnseenCalls(CallDefaults defaults) {
     return call.receiver().isEmpty()
         && call.method().startsWith("write")
         && Syntax.argumentsAt(call.site(), call.frame())
-            .flatMap(argument -> argument.simpleName().stream())
-            .flatMap(name -> Syntax.initialiserOf(name, call.site(), call.frame()).stream())
+            .flatMap(argument -> Syntax.initialiserOf(argument, call.frame()).stream())
             .anyMatch(
                 value ->
                     value instanceof Expression.Creation made
@@ -159,8 +159,7 @@ public record UnseenCalls(CallDefaults defaults) {
 
   private static boolean isOnBlank(UnfollowedCall call) {
     return Syntax.receiverAt(call.site(), call.frame())
-        .flatMap(Expression::simpleName)
-        .flatMap(name -> Syntax.initialiserOf(name, call.site(), call.frame()))
+        .flatMap(receiver -> Syntax.initialiserOf(receiver, call.frame()))
         .filter(value -> value instanceof Expression.Creation made && made.arguments().isEmpty())
         .isPresent();
   }
@@ -201,8 +200,7 @@ public record UnseenCalls(CallDefaults defaults) {
 
   private static boolean isOnField(UnfollowedCall call) {
     return Syntax.receiverAt(call.site(), call.frame())
-        .flatMap(Expression::variableName)
-        .flatMap(call.frame().type()::fieldInScope)
+        .flatMap(receiver -> Syntax.typed(receiver, call.frame()).ownField())
         .isPresent();
   }
 
@@ -239,14 +237,14 @@ public record UnseenCalls(CallDefaults defaults) {
 
   /** A library's object holds record data after {@code request.setBody(record.value())}. */
   private static boolean getsFilledRequest(UnfollowedCall call) {
-    Set<String> given =
-        Syntax.expressionsAround(call.site(), call.frame()).stream()
-            .filter(code -> code.site().equals(call.site()))
-            .flatMap(code -> Syntax.argumentsOf(code).stream())
-            .flatMap(argument -> argument.simpleName().stream())
+    Set<LocalSymbol> given =
+        Syntax.argumentsAt(call.site(), call.frame())
+            .flatMap(argument -> Syntax.typed(argument, call.frame()).local().stream())
             .filter(
-                name ->
-                    Syntax.initialiserOf(name, call.site(), call.frame())
+                local ->
+                    local
+                        .declaration()
+                        .initialiser()
                         .filter(Expression.Creation.class::isInstance)
                         .isPresent())
             .collect(Collectors.toSet());
@@ -258,7 +256,7 @@ public record UnseenCalls(CallDefaults defaults) {
                 setter ->
                     setter
                         .scope()
-                        .flatMap(Expression::simpleName)
+                        .flatMap(request -> Syntax.typed(request, call.frame()).local())
                         .filter(given::contains)
                         .isPresent())
             .flatMap(setter -> setter.arguments().stream())

@@ -64,12 +64,7 @@ final class Punctuators {
         && Syntax.partsOf(schedule).stream()
             .filter(Expression.Lambda.class::isInstance)
             .flatMap(function -> Syntax.partsOf(function).stream())
-            .flatMap(part -> part.simpleName().stream())
-            .anyMatch(
-                name ->
-                    Syntax.initialiserOf(name, schedule.site(), frame).isPresent()
-                        || Syntax.methodAround(schedule.site(), frame).stream()
-                            .flatMap(method -> method.declaration().parameters().stream())
-                            .anyMatch(parameter -> parameter.name().equals(name)));
+            .flatMap(part -> Syntax.typed(part, frame).local().stream())
+            .anyMatch(local -> !schedule.site().contains(local.declaration().site()));
   }
 }

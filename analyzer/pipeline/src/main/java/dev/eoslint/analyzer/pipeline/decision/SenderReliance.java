@@ -18,6 +18,7 @@ import dev.eoslint.analyzer.pipeline.program.FlowCode;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -202,9 +203,9 @@ record SenderReliance(FlowCode code, FactCollector facts) {
   }
 
   private static Optional<JavaType> fieldTypeOf(Expression.Call call, TypeSymbol owner) {
-    return call.scope()
-        .flatMap(Expression::variableName)
-        .flatMap(owner::fieldInScope)
-        .map(field -> field.owner().resolve(field.declaration().type()));
+    return new TypedExpression(call, owner)
+        .receiver()
+        .flatMap(TypedExpression::ownField)
+        .map(TypeSymbol.FieldSymbol::type);
   }
 }

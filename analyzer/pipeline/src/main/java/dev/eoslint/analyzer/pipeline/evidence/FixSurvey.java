@@ -117,10 +117,12 @@ record FixSurvey(FlowCode code, StoreSetup stores) {
   private FixContext.Call callOf(Effect effect, Event event, EventIds ids) {
     Site site = event.site();
     Frame frame = event.frame();
-    Optional<String> receiver =
-        Syntax.receiverAt(site, frame).map(EventIds::startOf).flatMap(Expression::variableName);
+    Optional<Expression> start = Syntax.receiverAt(site, frame).map(EventIds::startOf);
+    Optional<String> receiver = start.flatMap(Expression::variableName);
     Optional<TypeSymbol> client =
-        receiver.flatMap(frame.type()::fieldInScope).flatMap(field -> field.type().symbol());
+        start
+            .flatMap(name -> Syntax.typed(name, frame).ownField())
+            .flatMap(field -> field.type().symbol());
     return new FixContext.Call(
         effect,
         Syntax.methodAround(site, frame)

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.pipeline.suspect;
 
 import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TypeName;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
@@ -62,6 +63,18 @@ record Scope(
     boolean inferred = written.isInferred() || written.name().isEmpty();
     Operand typed = inferred ? value : value.typed(Optional.of(type.resolve(written)));
     locals.put(variable.name(), holdsRecords(written) ? typed.with(Operand.Trait.DATA) : typed);
+  }
+
+  /** Forgets the variables of a block that hide a field, whose name means the field again. */
+  void leave(Statement.Block block) {
+    for (Statement statement : block.statements()) {
+      if (statement instanceof Statement.LocalVariables declared) {
+        declared.variables().stream()
+            .map(Variable::name)
+            .filter(name -> type.fieldInScope(name).isPresent())
+            .forEach(locals::remove);
+      }
+    }
   }
 
   private static boolean holdsRecords(TypeName type) {

@@ -52,6 +52,7 @@ final class Statements {
     Expressions expressions = pass.expressions;
     if (statement instanceof Statement.Block block) {
       walkAll(block.statements(), scope);
+      scope.leave(block);
     } else if (statement instanceof Statement.ExpressionStatement only) {
       expressions.drop(only.expression(), scope);
     } else if (statement instanceof Statement.LocalVariables locals) {

@@ -5,7 +5,6 @@ import dev.eoslint.analyzer.dialect.effect.catalogue.HarmlessLibraries;
 import dev.eoslint.analyzer.engine.dispatch.AnonymousClasses;
 import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.query.Syntax;
-import dev.eoslint.analyzer.engine.query.TypedExpression;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.knowledge.names.Guess;
@@ -13,6 +12,7 @@ import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -187,7 +187,7 @@ public record IdleCode(HarmlessLibraries libraries, Optional<Catalogue> queries)
 
   /** Returns the class that a call such as {@code unwrap(Session.class)} asks for. */
   private static Optional<JavaType> classAskedBy(Expression receiver, TypeSymbol in) {
-    return Syntax.argumentsOf(receiver).stream()
+    return receiver.arguments().stream()
         .flatMap(
             argument ->
                 argument instanceof Expression.ClassLiteral asked

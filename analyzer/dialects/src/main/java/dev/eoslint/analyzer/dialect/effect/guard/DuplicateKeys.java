@@ -14,6 +14,7 @@ import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -79,8 +80,7 @@ public final class DuplicateKeys {
   private static boolean namesErrorCode(Statement handler, TypeSymbol in, Invocation write) {
     Stream<Expression> inHelpers =
         TreeWalk.find(Expression.Call.class, handler)
-            .filter(CallStack::isOnSelf)
-            .flatMap(call -> in.methods(call.name(), call.arguments().size()).stream())
+            .flatMap(call -> new TypedExpression(call, in).ownCallees().stream())
             .flatMap(helper -> CallStack.partsOf(helper, Expression.class));
     return Stream.concat(TreeWalk.find(Expression.class, handler), inHelpers)
         .filter(code -> code instanceof Expression.Literal || code.dottedName().isPresent())

@@ -109,9 +109,7 @@ public record StoredReads() implements CallObserver, FlowTracker {
             .flatMap(first -> Syntax.partsOf(first).stream())
             .flatMap(
                 part ->
-                    part
-                        .simpleName()
-                        .flatMap(name -> Syntax.initialiserOf(name, call, frame))
+                    Syntax.initialiserOf(part, frame)
                         .map(Syntax::partsOf)
                         .orElse(List.of(part))
                         .stream());

@@ -2,17 +2,16 @@ package dev.eoslint.analyzer.dialect.effect.http;
 
 import dev.eoslint.analyzer.dialect.effect.idempotency.BodyKey;
 import dev.eoslint.analyzer.engine.domain.Frame;
-import dev.eoslint.analyzer.engine.query.LocalDeclarations;
 import dev.eoslint.analyzer.engine.query.Reporting;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
-import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.LocalSymbol;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.StepBack;
 import java.util.List;
 import java.util.Set;
 
@@ -37,11 +36,7 @@ final class BuiltBodies {
     if (body == null || method == null) {
       return false;
     }
-    int parameter =
-        method.declaration().parameters().stream()
-            .map(Variable::name)
-            .toList()
-            .indexOf(body.simpleName().orElse(""));
+    int parameter = method.part(body).local().map(LocalSymbol::index).orElse(-1);
     if (parameter < 0) {
       return startsEmpty(body, method, DEEPEST);
     }
@@ -59,9 +54,9 @@ final class BuiltBodies {
       return creation.arguments().isEmpty();
     } else if (body instanceof Expression.Name name) {
       return !mayBeFilledElsewhere(name, in)
-          && new LocalDeclarations()
-              .of(name, in.owner())
-              .flatMap(Variable::initialiser)
+          && in.part(name)
+              .local()
+              .flatMap(local -> local.declaration().initialiser())
               .filter(value -> startsEmpty(value, in, depth - 1))
               .isPresent();
     }
@@ -73,12 +68,15 @@ final class BuiltBodies {
   }
 
   private static boolean isHelper(Expression.Call call, MethodSymbol in, int depth) {
-    List<MethodSymbol> helpers = in.owner().methods(call.name(), call.arguments().size());
-    return helpers.size() == 1
-        && helpers.get(0).declaration().body().isPresent()
-        && TreeWalk.find(Statement.Return.class, helpers.get(0).declaration())
-            .flatMap(exit -> exit.value().stream())
-            .allMatch(value -> startsEmpty(value, helpers.get(0), depth));
+    return in.part(call)
+        .callees()
+        .only()
+        .filter(
+            helper ->
+                helper.declaration().body().isPresent()
+                    && StepBack.toResults(helper).stream()
+                        .allMatch(value -> startsEmpty(value.expression(), helper, depth)))
+        .isPresent();
   }
 
   /** Code that is not followed may set the key in a body that it is given. */
@@ -87,6 +85,8 @@ final class BuiltBodies {
         .filter(call -> !Reporting.isReport(call.name()))
         .flatMap(call -> call.arguments().stream())
         .anyMatch(
-            given -> given.isName(body.identifier()) && given.site().compareTo(body.site()) < 0);
+            given ->
+                given.site().compareTo(body.site()) < 0
+                    && in.part(given).variable().equals(in.part(body).variable()));
   }
 }

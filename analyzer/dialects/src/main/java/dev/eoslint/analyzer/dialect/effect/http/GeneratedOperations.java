@@ -2,7 +2,6 @@ package dev.eoslint.analyzer.dialect.effect.http;
 
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
 import dev.eoslint.analyzer.engine.query.FixedSuppliers;
-import dev.eoslint.analyzer.engine.query.LocalDeclarations;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.TreeWalk;
@@ -14,6 +13,7 @@ import dev.eoslint.analyzer.symbols.JavaProject;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -109,9 +109,7 @@ final class GeneratedOperations {
   private static void collect(Method method, TypeSymbol owner, Set<Method> found) {
     if (found.add(method)) {
       TreeWalk.find(Expression.Call.class, method)
-          .filter(
-              call -> call.scope().filter(scope -> !(scope instanceof Expression.This)).isEmpty())
-          .flatMap(call -> owner.methods(call.name(), call.arguments().size()).stream())
+          .flatMap(call -> new TypedExpression(call, owner).ownCallees().stream())
           .forEach(callee -> collect(callee.declaration(), owner, found));
     }
   }
@@ -134,9 +132,9 @@ final class GeneratedOperations {
   /** The name of a header may stand in a local variable. */
   private static Optional<String> textOf(Expression code, TypeSymbol in) {
     Optional<Expression> declared =
-        FixedSuppliers.askedBy(code).orElse(code) instanceof Expression.Name name
-            ? new LocalDeclarations().of(name, in).flatMap(Variable::initialiser)
-            : Optional.empty();
+        new TypedExpression(FixedSuppliers.askedBy(code).orElse(code), in)
+            .local()
+            .flatMap(local -> local.declaration().initialiser());
     return ConstantTexts.of(
         declared.map(it -> FixedSuppliers.valueOf(it, in).orElse(it)).orElse(code), in);
   }

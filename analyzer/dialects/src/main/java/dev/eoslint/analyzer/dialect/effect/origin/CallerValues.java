@@ -2,11 +2,11 @@ package dev.eoslint.analyzer.dialect.effect.origin;
 
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.query.ArgumentOrigins;
-import dev.eoslint.analyzer.engine.query.ArgumentOrigins.Code;
-import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.ConstantTexts;
+import dev.eoslint.analyzer.symbols.LocalSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -32,35 +32,32 @@ public record CallerValues(Frame frame) {
   private boolean areIn(Site site, boolean last) {
     return new ArgumentOrigins(frame)
         .at(site)
-        .flatMap(
-            call ->
-                Syntax.argumentsOf(call.expression()).stream()
-                    .reduce((earlier, later) -> last ? later : earlier)
-                    .map(call::with))
+        .flatMap(call -> call.arguments().reduce((earlier, later) -> last ? later : earlier))
         .filter(value -> isGiven(value, new HashSet<>()))
         .isPresent();
   }
 
-  private boolean isGiven(Code code, Set<Site> seen) {
+  private boolean isGiven(TypedExpression code, Set<Site> seen) {
     Expression value = code.expression();
     if (value instanceof Expression.Literal) {
       return true;
     } else if (!seen.add(value.site())) {
       return false;
     } else if (value instanceof Expression.Binary text) {
-      return isGiven(code.with(text.left()), seen) && isGiven(code.with(text.right()), seen);
+      return isGiven(code.part(text.left()), seen) && isGiven(code.part(text.right()), seen);
     } else if (value instanceof Expression.Call getter && getter.arguments().isEmpty()) {
-      return getter.scope().filter(scope -> isGiven(code.with(scope), seen)).isPresent();
+      return getter.scope().filter(scope -> isGiven(code.part(scope), seen)).isPresent();
     }
     return isParameterOfEntry(code)
-        || ConstantTexts.of(value, code.in().owner()).isPresent()
+        || ConstantTexts.of(value, code.in()).isPresent()
         || new ArgumentOrigins(frame)
             .of(code).stream().skip(1).limit(1).anyMatch(source -> isGiven(source, seen));
   }
 
-  private boolean isParameterOfEntry(Code code) {
-    return frame.entered().indexOf(code.in()) == 0
-        && code.in().declaration().parameters().stream()
-            .anyMatch(parameter -> code.expression().isName(parameter.name()));
+  private boolean isParameterOfEntry(TypedExpression code) {
+    return code.local()
+        .flatMap(LocalSymbol::parameterOf)
+        .filter(method -> frame.entered().indexOf(method) == 0)
+        .isPresent();
   }
 }

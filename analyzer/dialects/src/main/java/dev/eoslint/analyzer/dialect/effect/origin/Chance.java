@@ -62,12 +62,7 @@ public record Chance() implements PathFact {
         .flatMap(method -> CallStack.partsOf(method, Expression.Binary.class))
         .filter(test -> COMPARISONS.contains(test.operator()))
         .flatMap(test -> Stream.of(test.left(), test.right()))
-        .map(
-            operand ->
-                operand
-                    .simpleName()
-                    .flatMap(name -> Syntax.initialiserOf(name, operand.site(), call.frame()))
-                    .orElse(operand))
+        .map(operand -> Syntax.initialiserOf(operand, call.frame()).orElse(operand))
         .anyMatch(operand -> operand.site().contains(call.site()));
   }
 }

@@ -145,15 +145,8 @@ record JooqTerm(Optional<String> sql, AbstractValue value) {
   private static Expression declared(Expression written, Invocation call) {
     return written
         .variableName()
-        .flatMap(
-            name ->
-                Syntax.initialiserOf(name, call.site(), call.frame())
-                    .or(
-                        () ->
-                            call.frame()
-                                .type()
-                                .fieldInScope(name)
-                                .flatMap(field -> field.declaration().initialiser())))
+        .flatMap(any -> Syntax.typed(written, call.frame()).variable())
+        .flatMap(variable -> variable.declaration().initialiser())
         .orElse(written);
   }
 

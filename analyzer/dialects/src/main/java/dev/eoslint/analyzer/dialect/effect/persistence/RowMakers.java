@@ -12,6 +12,7 @@ import dev.eoslint.analyzer.symbols.JavaProject;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
@@ -83,9 +84,9 @@ record RowMakers(TypeSymbol entity, Store table, Invocation save) {
                         .filter(call -> name.test(call.name()))
                         .filter(
                             call ->
-                                call.scope()
-                                    .flatMap(Expression::variableName)
-                                    .flatMap(type::field)
+                                new TypedExpression(call, type)
+                                    .receiver()
+                                    .flatMap(TypedExpression::ownField)
                                     .filter(field -> field.type().symbol().isPresent())
                                     .map(field -> receiver.test(field.type()))
                                     .orElse(true))

@@ -1,26 +1,25 @@
 package dev.eoslint.analyzer.dialect.effect.script;
 
 import dev.eoslint.analyzer.engine.query.ArgumentOrigins;
-import dev.eoslint.analyzer.engine.query.LocalDeclarations;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeParts;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.symbols.ConstantTexts;
-import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.StepBack;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
+import dev.eoslint.analyzer.symbols.VariableSymbol;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -34,7 +33,6 @@ final class ScriptSources {
   private static final Set<String> SETTERS =
       Set.of("setLocation", "setScriptSource", "setScriptText");
 
-  private final LocalDeclarations locals = new LocalDeclarations();
   private final Set<Site> seen = new HashSet<>();
   private final Set<String> found = new TreeSet<>();
 
@@ -49,75 +47,58 @@ final class ScriptSources {
         .findFirst()
         .flatMap(argument -> origins.at(argument.site()))
         .map(origins::of)
-        .ifPresent(all -> all.forEach(code -> search.visit(code.expression(), code.in().owner())));
+        .ifPresent(all -> all.forEach(search::visit));
     return search.found.stream()
         .findFirst()
         .filter(any -> search.found.size() == 1 && search.seen.size() < MOST_STEPS);
   }
 
-  private void visit(Expression code, TypeSymbol in) {
-    if (seen.size() >= MOST_STEPS || !seen.add(code.site())) {
+  private void visit(TypedExpression code) {
+    Expression expression = code.expression();
+    if (seen.size() >= MOST_STEPS || !seen.add(expression.site())) {
       return;
     }
-    Optional<Variable> local = localOf(code, in);
-    if (local.isPresent()) {
-      visit(local.get(), in, use -> localOf(use, in).equals(local));
-    } else if (ConstantTexts.of(code, in).filter(ScriptSources::isScript).isPresent()) {
-      found.add(ConstantTexts.of(code, in).orElseThrow());
-    } else if (code.lastName().isPresent()) {
-      fieldOf(code, in)
-          .ifPresent(
-              field ->
-                  visit(
-                      field.declaration(),
-                      field.owner(),
-                      use -> fieldOf(use, field.owner()).equals(Optional.of(field))));
-    } else if (code instanceof Expression.Creation made) {
-      made.arguments().forEach(part -> visit(part, in));
+    Optional<String> script =
+        code.local().isPresent()
+            ? Optional.empty()
+            : ConstantTexts.of(expression, code.in()).filter(ScriptSources::isScript);
+    if (script.isPresent()) {
+      found.add(script.get());
+    } else if (expression.lastName().isPresent()) {
+      code.variable().ifPresent(this::visit);
+    } else if (expression instanceof Expression.Creation) {
+      code.arguments().forEach(this::visit);
     } else {
-      TreeParts.of(code).forEach(part -> visit(part, in));
-      if (code instanceof Expression.Call call) {
-        call.scope()
-            .map(scope -> typeOf(scope, in))
-            .orElse(Optional.of(in))
-            .ifPresent(
-                type ->
-                    type.methods(call.name(), call.arguments().size()).forEach(this::visitResults));
+      TreeParts.of(expression).forEach(part -> visit(code.part(part)));
+      if (expression instanceof Expression.Call) {
+        code.callees().found().forEach(this::visitResults);
       }
     }
   }
 
-  private void visit(Variable variable, TypeSymbol in, Predicate<Expression> namesIt) {
-    List<Expression> values =
-        Stream.concat(
-                variable.initialiser().stream(),
-                TreeWalk.findMentioning(variable.name(), Expression.class, in.declaration())
-                    .flatMap(code -> givenBy(code, namesIt)))
-            .toList();
-    values.forEach(value -> visit(value, in));
+  private void visit(VariableSymbol symbol) {
+    Variable variable = symbol.declaration();
+    TypeSymbol in = symbol.owner();
+    Stream<TypedExpression> ofSetters =
+        TreeWalk.findMentioning(variable.name(), Expression.Call.class, in.declaration())
+            .filter(call -> SETTERS.contains(call.name()))
+            .map(call -> new TypedExpression(call, in))
+            .filter(call -> call.receiver().filter(script -> script.names(variable)).isPresent())
+            .flatMap(TypedExpression::arguments);
+    List<TypedExpression> values =
+        Stream.concat(StepBack.toValues(symbol).stream(), ofSetters).toList();
+    values.forEach(this::visit);
     textsOf(variable, "Value", in).filter(ScriptSources::isScript).forEach(found::add);
     // A field that only takes a parameter of its constructor is injected too.
     if (found.isEmpty()
         && isInjectable(variable, in)
-        && values.stream().allMatch(Expression.Name.class::isInstance)) {
+        && values.stream().allMatch(value -> value.expression() instanceof Expression.Name)) {
       beanFor(variable, in).ifPresent(this::visitResults);
     }
   }
 
   private void visitResults(MethodSymbol method) {
-    TreeWalk.find(Statement.Return.class, method.declaration())
-        .forEach(exit -> exit.value().ifPresent(value -> visit(value, method.owner())));
-  }
-
-  private static Stream<Expression> givenBy(Expression code, Predicate<Expression> namesIt) {
-    if (code instanceof Expression.Assignment assignment && namesIt.test(assignment.target())) {
-      return Stream.of(assignment.value());
-    }
-    return code instanceof Expression.Call call
-            && SETTERS.contains(call.name())
-            && call.scope().filter(namesIt).isPresent()
-        ? call.arguments().stream()
-        : Stream.empty();
+    StepBack.toResults(method).forEach(this::visit);
   }
 
   private static boolean isInjectable(Variable variable, TypeSymbol in) {
@@ -165,24 +146,5 @@ final class ScriptSources {
 
   private static boolean isScript(String text) {
     return LuaScript.isOne(text) || FileKind.LUA.isOf(text);
-  }
-
-  private Optional<Variable> localOf(Expression code, TypeSymbol in) {
-    return code instanceof Expression.Name name ? locals.of(name, in) : Optional.empty();
-  }
-
-  private Optional<TypeSymbol.FieldSymbol> fieldOf(Expression code, TypeSymbol in) {
-    return code instanceof Expression.Select select
-        ? typeOf(select.scope(), in).flatMap(type -> type.field(select.name()))
-        : code.simpleName().filter(any -> localOf(code, in).isEmpty()).flatMap(in::fieldInScope);
-  }
-
-  private Optional<TypeSymbol> typeOf(Expression scope, TypeSymbol in) {
-    return scope instanceof Expression.This
-        ? Optional.of(in)
-        : fieldOf(scope, in)
-            .map(TypeSymbol.FieldSymbol::type)
-            .or(() -> scope.dottedName().flatMap(in::resolveName))
-            .flatMap(JavaType::symbol);
   }
 }

@@ -2,7 +2,6 @@ package dev.eoslint.analyzer.dialect.kafka.offsets;
 
 import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.query.CallStack.Enclosing;
-import dev.eoslint.analyzer.engine.query.DataSlices.Code;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.ir.Expression;
@@ -11,6 +10,7 @@ import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.model.PollingFault;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -84,24 +84,26 @@ public final class OffsetHoles {
         .toList();
   }
 
-  private static PollingFault fault(PollingFault.Kind kind, Code code, Site consumer) {
+  private static PollingFault fault(PollingFault.Kind kind, TypedExpression code, Site consumer) {
     return new PollingFault(kind, code.expression().site(), consumer, List.of());
   }
 
-  private static boolean seeksAfterRecord(Code code, OffsetOrigins origins) {
+  private static boolean seeksAfterRecord(TypedExpression code, OffsetOrigins origins) {
     return code.expression() instanceof Expression.Call call
         && call.name().equals("seek")
         && call.arguments().size() == 2
-        && origins.hasOffsetOfRecord(new Code(call.arguments().get(1), code.in()));
+        && origins.hasOffsetOfRecord(new TypedExpression(call.arguments().get(1), code.in()));
   }
 
   /**
    * Matches {@code last + 1 < end} and {@code end - last <= 1}. Without the one, a comparison only
    * sorts records into old and new, and with another number it tests the lag.
    */
-  private static boolean comparesWithEnd(Code code, OffsetOrigins origins) {
-    List<Code> sides =
-        sidesOf(code.expression()).stream().map(side -> new Code(side, code.in())).toList();
+  private static boolean comparesWithEnd(TypedExpression code, OffsetOrigins origins) {
+    List<TypedExpression> sides =
+        sidesOf(code.expression()).stream()
+            .map(side -> new TypedExpression(side, code.in()))
+            .toList();
     return sides.stream().anyMatch(origins::hasEndOffset)
         && sides.stream().anyMatch(origins::hasOffsetOfRecord)
         && sides.stream()

@@ -2,11 +2,11 @@ package dev.eoslint.analyzer.dialect.kafka.offsets;
 
 import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.query.DataSlices;
-import dev.eoslint.analyzer.engine.query.DataSlices.Code;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.List;
 import java.util.Set;
 
@@ -35,31 +35,32 @@ final class OffsetOrigins {
     return slices;
   }
 
-  boolean hasRecords(Code code) {
+  boolean hasRecords(TypedExpression code) {
     return slices.of(code).stream().anyMatch(each -> each.expression().site().equals(poll));
   }
 
   /** Returns whether it is what the poll returns, and not something that is made from that. */
-  boolean isPollResult(Code code) {
+  boolean isPollResult(TypedExpression code) {
     return hasRecords(code)
         && (code.expression().site().equals(poll)
-            || slices
-                .localAt(code)
+            || code.local()
                 .filter(
-                    local -> Set.of("ConsumerRecords", "var").contains(local.type().simpleName()))
+                    local ->
+                        Set.of("ConsumerRecords", "var")
+                            .contains(local.declaration().type().simpleName()))
                 .isPresent());
   }
 
-  boolean hasOffsetOfRecord(Code code) {
+  boolean hasOffsetOfRecord(TypedExpression code) {
     return slices.of(code).stream().anyMatch(this::readsOffsetOfRecord);
   }
 
-  boolean hasEndOffset(Code code) {
+  boolean hasEndOffset(TypedExpression code) {
     return slices.of(code).stream().anyMatch(OffsetOrigins::readsEndOffset);
   }
 
   /** Returns whether it adds or subtracts one, as between the last record and the end offset. */
-  boolean hasStepOfOne(Code code) {
+  boolean hasStepOfOne(TypedExpression code) {
     return slices.of(code).stream()
         .anyMatch(
             each ->
@@ -72,18 +73,20 @@ final class OffsetOrigins {
     return code instanceof Expression.Literal literal && literal.text().equals(digits);
   }
 
-  private boolean readsOffsetOfRecord(Code code) {
+  private boolean readsOffsetOfRecord(TypedExpression code) {
     if (code.expression() instanceof Expression.MethodReference reference) {
       return reference.name().equals("offset")
           && reference.scope().lastName().filter("ConsumerRecord"::equals).isPresent();
     }
     return code.expression() instanceof Expression.Call call
         && call.name().equals("offset")
-        && call.scope().filter(record -> hasRecords(new Code(record, code.in()))).isPresent();
+        && call.scope()
+            .filter(record -> hasRecords(new TypedExpression(record, code.in())))
+            .isPresent();
   }
 
   /** Older code finds the end with {@code seekToEnd()} and {@code position()}. */
-  private static boolean readsEndOffset(Code code) {
+  private static boolean readsEndOffset(TypedExpression code) {
     return code.expression() instanceof Expression.Call call
         && switch (call.name()) {
           case "endOffsets" -> true;
@@ -93,7 +96,7 @@ final class OffsetOrigins {
         };
   }
 
-  private static boolean follows(String name, Code code) {
+  private static boolean follows(String name, TypedExpression code) {
     Site site = code.expression().site();
     return Syntax.declaredAround(site, code.in()).stream()
         .flatMap(method -> CallStack.partsOf(method, Expression.Call.class))

@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.dialect.kafka.offsets;
 
 import dev.eoslint.analyzer.engine.query.CallStack.Enclosing;
-import dev.eoslint.analyzer.engine.query.DataSlices.Code;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
@@ -9,6 +8,7 @@ import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -72,20 +72,20 @@ final class PollRound {
   }
 
   /** Returns the calls that are also made in a round without records and without a failure. */
-  Stream<Code> callsOfEachRound() {
-    List<Code> found = new ArrayList<>();
+  Stream<TypedExpression> callsOfEachRound() {
+    List<TypedExpression> found = new ArrayList<>();
     collect(parts.get(0), found, new HashSet<>());
     return found.stream();
   }
 
-  private void collect(Part part, List<Code> found, Set<Site> seen) {
+  private void collect(Part part, List<TypedExpression> found, Set<Site> seen) {
     if (!seen.add(part.code().site())) {
       return;
     }
     List<Part> inner = new ArrayList<>();
     if (part.code() instanceof Statement.ExpressionStatement statement
         && statement.expression() instanceof Expression.Call call) {
-      found.add(new Code(call, part.in()));
+      found.add(new TypedExpression(call, part.in()));
       bodiesOf(call).forEach(inner::add);
       if (call.name().equals("forEach") && !isOverRecords(call.scope(), part)) {
         call.arguments().stream()
@@ -135,7 +135,9 @@ final class PollRound {
   }
 
   private boolean isOverRecords(Optional<Expression> elements, Part part) {
-    return elements.filter(each -> origins.hasRecords(new Code(each, part.in()))).isPresent();
+    return elements
+        .filter(each -> origins.hasRecords(new TypedExpression(each, part.in())))
+        .isPresent();
   }
 
   /** Returns whether a poll without records can end the loop, at once or after a few of them. */
@@ -161,13 +163,13 @@ final class PollRound {
   }
 
   private boolean countsRecords(Expression test, TypeSymbol in) {
-    return origins.slices().of(new Code(test, in)).stream()
+    return origins.slices().of(new TypedExpression(test, in)).stream()
         .anyMatch(
             each ->
                 each.expression() instanceof Expression.Call call
                     && Set.of("count", "isEmpty").contains(call.name())
                     && call.scope()
-                        .filter(it -> origins.isPollResult(new Code(it, each.in())))
+                        .filter(it -> origins.isPollResult(new TypedExpression(it, each.in())))
                         .isPresent());
   }
 

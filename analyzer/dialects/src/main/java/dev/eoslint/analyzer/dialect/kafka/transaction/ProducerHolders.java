@@ -3,7 +3,6 @@ package dev.eoslint.analyzer.dialect.kafka.transaction;
 import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
 import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.query.FixedSuppliers;
-import dev.eoslint.analyzer.engine.query.LocalDeclarations;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.Statement;
@@ -12,6 +11,7 @@ import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -146,7 +146,7 @@ final class ProducerHolders {
 
   /** An annotation on a field, such as Lombok's {@code Delegate}, may let other code at it. */
   private boolean arePrivate() {
-    LocalDeclarations locals = new LocalDeclarations();
+
     List<Variable> inner =
         Stream.concat(
                 find(Variable.class), helpers.stream().flatMap(it -> it.parameters().stream()))
@@ -155,10 +155,9 @@ final class ProducerHolders {
         .filter(code -> code.lastName().filter(holders::contains).isPresent())
         .allMatch(
             use ->
-                (use instanceof Expression.Name name
-                        ? locals.of(name, ownerOf(name))
-                        : Optional.<Variable>empty())
-                    .map(inner::contains)
+                new TypedExpression(use, ownerOf(use))
+                    .local()
+                    .map(local -> inner.contains(local.declaration()))
                     .orElseGet(() -> isPrivateField(use)));
   }
 

@@ -2,8 +2,8 @@ package dev.eoslint.analyzer.dialect.spring.bean;
 
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.TreeWalk;
-import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.StepBack;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -85,14 +85,25 @@ final class Launches {
         && LAUNCHERS.contains(method.owner().resolve(creation.type()).simpleName())) {
       return Optional.of(create(Optional.empty(), creation.arguments()));
     }
-    if (expression instanceof Expression.Name name) {
-      return onlyValueOf(name.identifier()).flatMap(this::contextOf);
+    if (expression instanceof Expression.Name) {
+      return method
+          .part(expression)
+          .variable()
+          .map(StepBack::toValues)
+          .filter(
+              values ->
+                  values.size() == 1
+                      && method.declaration().site().contains(values.get(0).expression().site()))
+          .flatMap(values -> contextOf(values.get(0).expression()));
     }
     if (!(expression instanceof Expression.Call call)) {
       return Optional.empty();
     }
     if (call.name().equals("run")
-        && call.scope().filter(it -> isName(it, "SpringApplication")).isPresent()) {
+        && call.scope()
+            .flatMap(Expression::lastName)
+            .filter("SpringApplication"::equals)
+            .isPresent()) {
       return Optional.of(create(Optional.empty(), call.arguments().stream().limit(1).toList()));
     }
     Optional<Context> receiver = call.scope().flatMap(this::contextOf);
@@ -139,23 +150,5 @@ final class Launches {
       }
     }
     return context;
-  }
-
-  private Optional<Expression> onlyValueOf(String variable) {
-    List<Expression> values =
-        Stream.concat(
-                TreeWalk.find(Variable.class, method.declaration())
-                    .filter(local -> local.name().equals(variable))
-                    .flatMap(local -> local.initialiser().stream()),
-                TreeWalk.find(Expression.Assignment.class, method.declaration())
-                    .filter(assignment -> isName(assignment.target(), variable))
-                    .map(Expression.Assignment::value))
-            .toList();
-    return values.size() == 1 ? Optional.of(values.get(0)) : Optional.empty();
-  }
-
-  private static boolean isName(Expression expression, String identifier) {
-    return (expression instanceof Expression.Name name && name.identifier().equals(identifier))
-        || (expression instanceof Expression.Select select && select.name().equals(identifier));
   }
 }

@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.symbols.JavaProject;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -124,7 +125,7 @@ final class UnusedFactories {
       int count = call.arguments().size();
       return callee.declaration().accepts(count)
           && (call.scope().isPresent()
-              || in.methods(name, count).isEmpty()
+              || new TypedExpression(call, in).ownCallees().isEmpty()
               || in.lineage().contains(callee.owner())
               || callee.owner().lineage().contains(in));
     }

@@ -6,12 +6,12 @@ import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.query.CalledNames;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaProject;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -158,9 +158,10 @@ final class Doubts {
 
   /** A method that hands a transaction manager to other code can have that begin a transaction. */
   private static boolean usesManager(MethodSymbol method) {
-    return TreeWalk.find(Expression.Call.class, method.declaration())
-        .flatMap(call -> call.arguments().stream())
-        .flatMap(argument -> argument.variableName().flatMap(method.owner()::field).stream())
+    return method
+        .partsOf(Expression.Call.class)
+        .flatMap(TypedExpression::arguments)
+        .flatMap(argument -> argument.ownField().stream())
         .anyMatch(field -> field.type().simpleName().endsWith("TransactionManager"));
   }
 

@@ -14,6 +14,7 @@ import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.TransactionalIdentity;
 import dev.eoslint.analyzer.symbols.ConstantTexts;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -123,7 +124,9 @@ record FactorySubclass(TypeSymbol type, Configurations configurations) {
           .allMatch(
               each ->
                   each.simpleName()
-                      .filter(name -> isMap.test(each) || type.field(name).isEmpty())
+                      .filter(
+                          name ->
+                              isMap.test(each) || new TypedExpression(each, type).field().isEmpty())
                       .isPresent());
     }
     return Reporting.isReport(call.name())

@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -89,13 +90,11 @@ record OuterEntryPoints(SpringBeans beans) {
    */
   private static boolean calls(MethodSymbol caller, MethodSymbol service) {
     return TreeWalk.find(Expression.Call.class, caller.declaration())
+        .filter(call -> call.name().equals(service.declaration().name()))
         .filter(
             call ->
-                service
-                    .owner()
-                    .declaration()
-                    .methods(call.name(), call.arguments().size())
-                    .equals(List.of(service.declaration())))
+                caller.part(call).callees().only().isPresent()
+                    && service.declaration().accepts(call.arguments().size()))
         .filter(call -> call.arguments().stream().noneMatch(Expression.Literal.class::isInstance))
         .filter(
             call ->
@@ -106,10 +105,10 @@ record OuterEntryPoints(SpringBeans beans) {
                     .noneMatch(code -> code.site().contains(call.site())))
         .flatMap(
             call ->
-                call
-                    .scope()
-                    .flatMap(Expression::variableName)
-                    .flatMap(caller.owner()::field)
+                caller
+                    .part(call)
+                    .receiver()
+                    .flatMap(TypedExpression::ownField)
                     .flatMap(field -> field.type().symbol())
                     .stream())
         .anyMatch(

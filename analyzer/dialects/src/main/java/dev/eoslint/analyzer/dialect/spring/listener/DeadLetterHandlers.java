@@ -7,7 +7,6 @@ import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotations;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.engine.query.CalledNames;
-import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.model.Site;
@@ -82,8 +81,7 @@ record DeadLetterHandlers(SpringBeans beans) {
   private Stream<Listener> named(
       List<Expression> arguments, MethodSymbol maker, Listener listener) {
     if (arguments.size() != 2) {
-      return arguments.stream()
-          .flatMap(wrapper -> named(Syntax.argumentsOf(wrapper), maker, listener));
+      return arguments.stream().flatMap(wrapper -> named(wrapper.arguments(), maker, listener));
     }
     return new AnnotationValue(arguments.get(1), maker.owner())
         .text().stream()
