@@ -40,7 +40,7 @@ record Bystanders(Readers readers, Function<Reader, Optional<List<Setting>>> min
     return readers
         .at(place)
         .flatMap(reader -> reader.config().lastSetting(key).stream())
-        .filter(setting -> Origins.all(setting).anyMatch(place::contains));
+        .filter(setting -> SettingSites.all(setting).anyMatch(place::contains));
   }
 
   /** Returns whether a client gets another setting than {@code key} by way of {@code place}. */
@@ -49,12 +49,14 @@ record Bystanders(Readers readers, Function<Reader, Optional<List<Setting>>> min
         .at(place)
         .flatMap(reader -> reader.config().settings().stream())
         .filter(setting -> !setting.key().equals(key))
-        .flatMap(Origins::all)
+        .flatMap(SettingSites::all)
         .anyMatch(place::contains);
   }
 
   private boolean minds(Reader reader, Predicate<Site> places) {
-    return minded.apply(reader).orElse(List.of()).stream().flatMap(Origins::all).anyMatch(places);
+    return minded.apply(reader).orElse(List.of()).stream()
+        .flatMap(SettingSites::all)
+        .anyMatch(places);
   }
 
   private static Optional<String> first(Stream<Reader> reached) {

@@ -49,7 +49,7 @@ record JavaEntry(Expression.Call call, Expression key, Expression value) {
    * call as its place, and is told from the others by the name of its key.
    */
   static Optional<JavaEntry> of(Setting setting, JavaCode code, ConfigConstants constants) {
-    Site site = Origins.entry(setting);
+    Site site = SettingSites.entry(setting);
     return at(code, site)
         .or(
             () ->

@@ -14,14 +14,14 @@ import java.util.regex.Pattern;
 record KeyEdits(ParsedFiles files, Bystanders bystanders) {
 
   Optional<Patch> rename(Setting setting, String key) {
-    Site site = Origins.entry(setting);
+    Site site = SettingSites.entry(setting);
     return site.isInCode()
         ? files.java(site).flatMap(code -> inCode(code, setting, key))
         : files.config(site.file()).flatMap(file -> inFile(file, setting, key));
   }
 
   private Optional<Patch> inFile(ConfigText file, Setting setting, String key) {
-    return file.entryAt(Origins.entry(setting))
+    return file.entryAt(SettingSites.entry(setting))
         .flatMap(
             entry ->
                 replaceIn(file.text(), entry.keySite(), setting.key(), key)
@@ -41,7 +41,7 @@ record KeyEdits(ParsedFiles files, Bystanders bystanders) {
 
   private Optional<Patch> inCode(JavaCode code, Setting setting, String key) {
     Optional<JavaEntry> entry = JavaEntry.of(setting, code, files.constants());
-    Site site = Origins.entry(setting);
+    Site site = SettingSites.entry(setting);
     // Without an entry, the place is a string such as "key=value" in an annotation.
     Site written = entry.map(found -> declaration(found.key(), code)).orElse(site);
     return replaceIn(code.text(), written, setting.key(), key)

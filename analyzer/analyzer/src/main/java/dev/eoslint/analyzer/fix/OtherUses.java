@@ -18,7 +18,7 @@ record OtherUses(ParsedFiles files, Bystanders bystanders, Setting setting) {
   Optional<String> ofProperty(ConfigEntry written, Optional<JavaEntry> entry) {
     PropertyUses uses = files.propertyUses();
     String file = written.site().file();
-    boolean ownKey = written.site().contains(Origins.entry(setting));
+    boolean ownKey = written.site().contains(SettingSites.entry(setting));
     // Such a getter is of the class that is bound, and its calls tell who reads the property.
     boolean byGetter = entry.flatMap(OtherUses::getter).isPresent();
     Stream<Site> lines =
@@ -28,7 +28,7 @@ record OtherUses(ParsedFiles files, Bystanders bystanders, Setting setting) {
                 .flatMap(
                     name ->
                         Stream.of(
-                            uses.placeholders(name, Origins.entry(setting).file()),
+                            uses.placeholders(name, SettingSites.entry(setting).file()),
                             uses.placeholders(name, file),
                             uses.lookups(name),
                             byGetter ? Stream.<Site>empty() : uses.bindings(name)))
@@ -63,7 +63,7 @@ record OtherUses(ParsedFiles files, Bystanders bystanders, Setting setting) {
   /** Returns the names of all properties on the way from {@code written} to the client. */
   private Stream<String> names(ConfigEntry written) {
     Stream<String> inPlaceholders =
-        Origins.all(setting)
+        SettingSites.all(setting)
             .flatMap(site -> files.text(site.file()).map(text -> text.at(site)).stream())
             .flatMap(text -> PropertyUses.PLACEHOLDER.matcher(text).results())
             .map(name -> name.group(1));
@@ -72,7 +72,7 @@ record OtherUses(ParsedFiles files, Bystanders bystanders, Setting setting) {
 
   /** A value can start on a later line than its key. */
   private Site entryAround(Site line) {
-    return Origins.all(setting)
+    return SettingSites.all(setting)
         .filter(origin -> origin.file().equals(line.file()))
         .filter(it -> it.startLine() < line.startLine() && line.startLine() <= it.endLine())
         .findFirst()

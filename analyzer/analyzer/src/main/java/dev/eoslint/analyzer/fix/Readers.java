@@ -77,7 +77,7 @@ final class Readers {
       Reader reader = new Reader(client, entry, config);
       all.add(reader);
       config.settings().stream()
-          .flatMap(Origins::all)
+          .flatMap(SettingSites::all)
           .distinct()
           .forEach(site -> byOrigin.computeIfAbsent(site, any -> new ArrayList<>()).add(reader));
       filesOf(config)
@@ -86,7 +86,7 @@ final class Readers {
   }
 
   private static Stream<String> filesOf(ClientConfig config) {
-    return config.settings().stream().flatMap(Origins::all).map(Site::file).distinct();
+    return config.settings().stream().flatMap(SettingSites::all).map(Site::file).distinct();
   }
 
   /** The folder of a framework's file stands for the files of all its profiles. */

@@ -84,7 +84,7 @@ record SettingAdditions(ParsedFiles files, Bystanders bystanders) {
   }
 
   private Optional<Patch> beside(Setting setting, Change.AddSetting change) {
-    Site site = Origins.entry(setting);
+    Site site = SettingSites.entry(setting);
     if (site.isInCode()) {
       return files
           .java(site)

@@ -25,7 +25,7 @@ record ValueEdits(ParsedFiles files, Bystanders bystanders) {
       Set.of("on", "off", "yes", "no", "none", "zero", "one", "leader");
 
   Optional<Patch> set(Setting setting, String value) {
-    Optional<Value.Known> written = Origins.written(setting.value());
+    Optional<Value.Known> written = SettingSites.written(setting.value());
     if (written.isEmpty()) {
       return Optional.empty();
     }
@@ -33,7 +33,7 @@ record ValueEdits(ParsedFiles files, Bystanders bystanders) {
     String old = written.get().literal();
     Optional<JavaEntry> entry =
         files
-            .java(Origins.entry(setting))
+            .java(SettingSites.entry(setting))
             .flatMap(
                 code ->
                     JavaEntry.of(setting, code, files.constants())
@@ -60,7 +60,7 @@ record ValueEdits(ParsedFiles files, Bystanders bystanders) {
   /** Edits the property, unless something else reads it too. Then Kafka's key gets the value. */
   private Optional<Patch> inFile(
       Setting setting, Optional<JavaEntry> inCode, Site origin, String value) {
-    String old = Origins.written(setting.value()).orElseThrow().literal();
+    String old = SettingSites.written(setting.value()).orElseThrow().literal();
     Optional<ConfigText> file = files.config(origin.file());
     Optional<ConfigEntry> entry = file.flatMap(config -> config.entryAt(origin));
     if (entry.isEmpty()) {
@@ -78,7 +78,7 @@ record ValueEdits(ParsedFiles files, Bystanders bystanders) {
                 ? Optional.of(new TextEdit(site, value))
                 : WrittenValue.replace(text, site, old, value))
             .map(edit -> file.get().patch(entry.get(), edit).withRisk(shared));
-    boolean ownKey = entry.get().site().contains(Origins.entry(setting));
+    boolean ownKey = entry.get().site().contains(SettingSites.entry(setting));
     return ownKey || inPlace.filter(patch -> patch.risk().isEmpty()).isPresent()
         ? inPlace
         : ownValue(setting, inCode, value)
@@ -88,7 +88,7 @@ record ValueEdits(ParsedFiles files, Bystanders bystanders) {
 
   /** Replaces the placeholder or variable under Kafka's key, if no profile depends on it. */
   private Optional<Patch> ownValue(Setting setting, Optional<JavaEntry> inCode, String value) {
-    Site site = Origins.entry(setting);
+    Site site = SettingSites.entry(setting);
     boolean varies =
         bystanders
             .settingsAt(site, setting.key())
@@ -130,7 +130,7 @@ record ValueEdits(ParsedFiles files, Bystanders bystanders) {
    */
   private Optional<Patch> inCode(
       Setting setting, Optional<JavaEntry> entry, Site origin, String value) {
-    String old = Origins.written(setting.value()).orElseThrow().literal();
+    String old = SettingSites.written(setting.value()).orElseThrow().literal();
     Optional<JavaCode> code = files.java(origin);
     if (code.isEmpty()) {
       return Optional.empty();

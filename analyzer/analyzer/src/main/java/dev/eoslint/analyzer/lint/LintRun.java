@@ -155,7 +155,7 @@ final class LintRun {
     List<PromiseComment> comments = PromiseComment.in(sources, read.kotlin());
     Supplier<Promises> promises = promises(deployed, read, sources, comments);
     boolean promised = !comments.isEmpty() || !settings.guarantees().isEmpty();
-    ProfileSettings profiles = new ProfileSettings(amongPeers);
+    SettingPlaces profiles = new SettingPlaces(amongPeers);
     MitigationPolicy mitigationPolicy =
         new MitigationPolicy(
             amongPeers.flows(),

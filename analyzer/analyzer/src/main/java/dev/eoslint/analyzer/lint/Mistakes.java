@@ -59,7 +59,7 @@ public final class Mistakes {
       KafkaApplication application,
       Map<String, List<Problem>> problems,
       List<Finding> findings,
-      ProfileSettings profiles) {
+      SettingPlaces profiles) {
     problems.forEach(
         (rule, ofRule) -> {
           for (Problem problem : ofRule) {

@@ -22,7 +22,7 @@ final class SettingsReader {
       Arrays.stream(Confidence.values()).map(Confidence::word).toList();
 
   private final SettingsSyntax syntax;
-  private final ClientSettings clients;
+  private final EffectDeclarations clients;
   private final RuleSettings rules;
   private final RuntimeSettings runtime;
   private final List<GuaranteeSetting> guarantees = new ArrayList<>();
@@ -30,7 +30,7 @@ final class SettingsReader {
 
   SettingsReader(SourceText text, RuleCatalogue catalogue) {
     this.syntax = new SettingsSyntax(text);
-    this.clients = new ClientSettings(syntax::complain);
+    this.clients = new EffectDeclarations(syntax::complain);
     this.rules = new RuleSettings(syntax, catalogue);
     this.runtime = new RuntimeSettings(syntax);
   }

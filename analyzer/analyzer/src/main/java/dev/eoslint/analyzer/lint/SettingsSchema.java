@@ -97,7 +97,7 @@ public final class SettingsSchema {
                 POSITIVE,
                 "keys",
                 either(STRING, list(STRING))));
-    ClientSettings.METHODS.forEach(
+    EffectDeclarations.METHODS.forEach(
         methods -> properties.put(methods, either(STRING, list(STRING))));
     return object(properties, "type", "kind");
   }

@@ -36,7 +36,7 @@ final class Judge {
 
   private final ScenarioRunner runner;
   private final Guards guards;
-  private final Certainty certainty;
+  private final ConditionTrials certainty;
   private final Map<List<Object>, Violation> violations = new LinkedHashMap<>();
   private final Map<Site, Run.Doubt> doubts = new TreeMap<>();
   private final Map<Site, Result.Retries> retries = new TreeMap<>();
@@ -63,7 +63,7 @@ final class Judge {
   Judge(ScenarioRunner runner) {
     this.runner = runner;
     this.guards = new Guards(runner);
-    this.certainty = new Certainty(runner, this::withinBudget);
+    this.certainty = new ConditionTrials(runner, this::withinBudget);
   }
 
   Result result() {

@@ -22,7 +22,7 @@ public final class Subscription {
   /** More publishers inside of each other than these are taken for unknown ones. */
   static final int DEEPEST = 40;
 
-  private final Origins origins = new Origins(this);
+  private final PublisherFactories origins = new PublisherFactories(this);
   private final Operators operators = new Operators(this);
   private final LibrarySemantics requests;
   private final Site site;

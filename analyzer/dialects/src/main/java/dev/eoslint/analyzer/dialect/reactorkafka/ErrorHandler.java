@@ -21,9 +21,9 @@ import java.util.Optional;
  * @param chain the operator with the chain before it
  * @param function its function, or else the operator
  */
-record ErrorHandler(String operator, Extent chain, Site function, Kind kind) {
+record ErrorHandler(String operator, ChainWork chain, Site function, Kind kind) {
 
-  static ErrorHandler of(Publisher operator, Extent chain, State state) {
+  static ErrorHandler of(Publisher operator, ChainWork chain, State state) {
     int last = operator.arguments().size() - 1;
     return new ErrorHandler(
         operator.operator(), chain, operator.functionSite(last, state), kindOf(operator, state));

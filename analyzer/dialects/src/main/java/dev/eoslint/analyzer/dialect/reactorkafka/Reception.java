@@ -77,7 +77,7 @@ final class Reception implements ChainObserver {
   final List<Acknowledgment> acknowledgments = new ArrayList<>();
   final List<Output> outputs = new ArrayList<>();
   final Map<Site, ErrorHandler> handlers = new LinkedHashMap<>();
-  final Map<Site, Extent> awaited = new LinkedHashMap<>();
+  final Map<Site, ChainWork> awaited = new LinkedHashMap<>();
   final Set<Site> forks = new LinkedHashSet<>();
   final Set<Site> tasks = new LinkedHashSet<>();
   final Set<Site> resuming = new LinkedHashSet<>();
@@ -147,8 +147,8 @@ final class Reception implements ChainObserver {
     return (int) trace.steps(step -> true).count();
   }
 
-  private Extent extent(Site code, int since) {
-    return new Extent(
+  private ChainWork extent(Site code, int since) {
+    return new ChainWork(
         code,
         trace
             .steps(step -> true)

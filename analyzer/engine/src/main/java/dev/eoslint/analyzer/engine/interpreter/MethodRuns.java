@@ -152,7 +152,7 @@ final class MethodRuns {
         return Optional.of(unseenResult(method, arguments, at));
       }
     }
-    ReturnValueTracking.Extent followed =
+    ReturnValueTracking.TrackedPaths followed =
         interpreter.followedResults().by(method, site, at.frame());
     Frame frame = frameOf(method, self, site, at);
     Function<ExecutionContext, AbstractValue> body =
@@ -258,7 +258,7 @@ final class MethodRuns {
   private AbstractValue runBody(
       MethodSymbol method,
       List<AbstractValue> arguments,
-      ReturnValueTracking.Extent followed,
+      ReturnValueTracking.TrackedPaths followed,
       ExecutionContext at) {
     interpreter.markEntered(method);
     interpreter.relevance().enters(method.declaration().site(), at);

@@ -20,7 +20,7 @@ final class ReturnValueTracking {
   private final Map<Site, Boolean> known = new HashMap<>();
 
   /** On which return paths the caller's path conditions track the result. */
-  enum Extent {
+  enum TrackedPaths {
     /** On all paths. */
     WHOLE {
       @Override
@@ -52,16 +52,16 @@ final class ReturnValueTracking {
    * @param call where the method is called
    * @param caller the code that calls it
    */
-  Extent by(MethodSymbol method, Site call, Frame caller) {
+  TrackedPaths by(MethodSymbol method, Site call, Frame caller) {
     JavaType type = method.returnType();
     return (isOutcome(type) || type.isVariable()) && isUsedPlainly(call, caller)
-        ? Extent.CONSTANTS
+        ? TrackedPaths.CONSTANTS
         : byUnseen(method);
   }
 
   /** Returns how far the result of {@code method} is tracked when its caller is unknown. */
-  static Extent byUnseen(MethodSymbol method) {
-    return isBoolean(method.returnType()) ? Extent.WHOLE : Extent.NONE;
+  static TrackedPaths byUnseen(MethodSymbol method) {
+    return isBoolean(method.returnType()) ? TrackedPaths.WHOLE : TrackedPaths.NONE;
   }
 
   /**

@@ -55,7 +55,7 @@ final class Declarations {
             .anyMatch(each -> each.desc.equals(BOOT + "ConfigurationProperties;"));
   }
 
-  static void rewrite(ClassNode type, boolean holdsProperties, Origins origins) {
+  static void rewrite(ClassNode type, boolean holdsProperties, InstructionLines origins) {
     if (type.visibleAnnotations != null) {
       type.visibleAnnotations.removeIf(Declarations::isGenerated);
       if (holdsProperties) {
@@ -134,7 +134,8 @@ final class Declarations {
    * Spring treats a suspending listener as one that returns a future. So such a method takes its
    * place, and calls it.
    */
-  private static MethodNode asyncListener(MethodNode suspending, ClassNode type, Origins origins) {
+  private static MethodNode asyncListener(
+      MethodNode suspending, ClassNode type, InstructionLines origins) {
     Type[] all = Type.getArgumentTypes(suspending.desc);
     Type[] parameters = Arrays.copyOf(all, all.length - 1);
     String future = "Ljava/util/concurrent/CompletableFuture;";

@@ -39,7 +39,7 @@ public final class Desugaring {
   private final Function<String, Optional<byte[]>> others;
   private final Map<String, byte[]> files;
   private final Map<String, Optional<ClassNode>> read = new HashMap<>();
-  private final Origins origins = new Origins();
+  private final InstructionLines origins = new InstructionLines();
   private final String ownFile;
   private final boolean holdsProperties;
   private final boolean polls;
@@ -90,7 +90,7 @@ public final class Desugaring {
       origins.takeFrom(type, ownFile);
     } else {
       // The lambda in a default argument of another class has the lines of that class's file.
-      new Origins().takeFrom(type, ownFile);
+      new InstructionLines().takeFrom(type, ownFile);
     }
     return type;
   }

@@ -25,7 +25,7 @@ import org.objectweb.asm.tree.analysis.Frame;
  * Inlines the methods that the compiler adds to a class: those that fill in default arguments, and
  * those that give lambdas and companions access to private members.
  */
-record Helpers(Function<String, Optional<ClassNode>> classes, Origins origins) {
+record Helpers(Function<String, Optional<ClassNode>> classes, InstructionLines origins) {
   private static final String MARKER = "Lkotlin/jvm/internal/DefaultConstructorMarker;)V";
 
   /** A default value can call a function with defaults, which can be the first one again. */

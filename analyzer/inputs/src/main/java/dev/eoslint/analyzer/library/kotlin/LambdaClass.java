@@ -136,7 +136,7 @@ final class LambdaClass {
   }
 
   /** Takes its body out of the class. */
-  MethodNode asMethod(String name, Origins origins) {
+  MethodNode asMethod(String name, InstructionLines origins) {
     MethodNode body = named(type, "invokeSuspend").orElse(invoke);
     Type[] parameters =
         Stream.concat(captured.stream(), parameters().stream()).toArray(Type[]::new);
@@ -167,7 +167,8 @@ final class LambdaClass {
     return method;
   }
 
-  private void useSlots(MethodNode body, Map<String, Integer> fields, int shift, Origins origins) {
+  private void useSlots(
+      MethodNode body, Map<String, Integer> fields, int shift, InstructionLines origins) {
     for (AbstractInsnNode each : Code.of(body)) {
       if (each instanceof MethodInsnNode call && call.owner.equals(type.name)) {
         throw new IllegalArgumentException(type.name + " calls itself");
@@ -185,7 +186,10 @@ final class LambdaClass {
 
   /** The object itself only goes to a lambda in it, which gets the variables instead. */
   private static void readSlot(
-      AbstractInsnNode self, MethodNode body, Map<String, Integer> fields, Origins origins) {
+      AbstractInsnNode self,
+      MethodNode body,
+      Map<String, Integer> fields,
+      InstructionLines origins) {
     AbstractInsnNode load = new InsnNode(ACONST_NULL);
     String path = "";
     while (!fields.containsKey(path)

@@ -47,7 +47,7 @@ final class Lambdas {
 
   private final ClassNode host;
   private final Function<String, Optional<ClassNode>> classes;
-  private final Origins origins;
+  private final InstructionLines origins;
   private final Map<String, Handle> moved = new HashMap<>();
   private final Map<MethodNode, LambdaClass> classOf = new HashMap<>();
 
@@ -56,7 +56,7 @@ final class Lambdas {
    *
    * @param classes gives a copy of a class, whose methods can be taken
    */
-  Lambdas(ClassNode host, Function<String, Optional<ClassNode>> classes, Origins origins) {
+  Lambdas(ClassNode host, Function<String, Optional<ClassNode>> classes, InstructionLines origins) {
     this.host = host;
     this.classes = classes;
     this.origins = origins;

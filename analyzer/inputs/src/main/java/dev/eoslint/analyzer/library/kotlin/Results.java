@@ -50,17 +50,17 @@ final class Results {
   private static final int MOST_INSTRUCTIONS = 6000;
 
   private final MethodNode method;
-  private final Origins origins;
+  private final InstructionLines origins;
   private final Map<AbstractInsnNode, Set<AbstractInsnNode>> successors = new HashMap<>();
   private final Map<AbstractInsnNode, Set<AbstractInsnNode>> predecessors = new HashMap<>();
 
-  private Results(MethodNode method, Origins origins) {
+  private Results(MethodNode method, InstructionLines origins) {
     this.method = method;
     this.origins = origins;
   }
 
   /** Copies code into each handler. A later handler comes first, as an earlier one may copy it. */
-  static void separate(MethodNode method, Origins origins) {
+  static void separate(MethodNode method, InstructionLines origins) {
     List<MethodInsnNode> calls = new ArrayList<>(Code.calls(method));
     Collections.reverse(calls);
     for (MethodInsnNode call : calls) {
@@ -74,7 +74,7 @@ final class Results {
   }
 
   /** Replaces the questions whose answers are known. The branches on them are decided before. */
-  static void answer(MethodNode method, Origins origins) {
+  static void answer(MethodNode method, InstructionLines origins) {
     if (Code.calls(method).stream().noneMatch(Results::isQuestion)) {
       return;
     }

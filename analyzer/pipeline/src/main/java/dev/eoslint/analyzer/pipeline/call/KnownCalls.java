@@ -85,7 +85,8 @@ public interface KnownCalls {
    * A call that leaves the sources.
    *
    * @param type that of the receiver, or the class of a static method
-   * @param origin the class that answers for a receiver of unknown type, see {@link Origins}
+   * @param origin the class that answers for a receiver of unknown type, see {@link
+   *     ReceiverClasses}
    * @param getsData whether an argument derives from a record
    * @param onData whether the receiver does
    * @param onCollaborator whether the receiver outlives the record, as an injected client does

@@ -211,7 +211,7 @@ public record UnseenCalls(CallDefaults defaults) {
         call.type().isPresent()
             ? Optional.empty()
             : Syntax.receiverAt(call.site(), call.frame())
-                .flatMap(receiver -> Origins.ofReceiver(receiver, call.frame().type())),
+                .flatMap(receiver -> ReceiverClasses.ofReceiver(receiver, call.frame().type())),
         call.method(),
         call.arguments().size(),
         getsData,

@@ -9,7 +9,7 @@ import dev.eoslint.analyzer.ir.TreeParts;
 import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.knowledge.library.LibraryTypes;
 import dev.eoslint.analyzer.knowledge.names.Guess;
-import dev.eoslint.analyzer.pipeline.call.Origins;
+import dev.eoslint.analyzer.pipeline.call.ReceiverClasses;
 import dev.eoslint.analyzer.pipeline.call.Work;
 import dev.eoslint.analyzer.pipeline.suspect.Operand.Trait;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -136,7 +136,7 @@ final class Expressions {
             call.site(),
             call.name(),
             receiver,
-            Origins.of(call, scope.type()),
+            ReceiverClasses.of(call, scope.type()),
             arguments,
             dropped,
             scope,

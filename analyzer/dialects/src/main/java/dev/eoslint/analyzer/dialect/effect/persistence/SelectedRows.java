@@ -24,13 +24,13 @@ import java.util.Set;
  * @param keyed whether the query also selects by a key of the record
  * @param mayThrow whether the code around the query may throw if it finds nothing
  */
-record SelectedRows(Check query, Extent extent, boolean keyed, boolean mayThrow)
+record SelectedRows(Check query, RowsReturned extent, boolean keyed, boolean mayThrow)
     implements PathFact {
   private static final Set<String> PAGES = Set.of("Pageable", "PageRequest", "Limit");
   private static final Set<String> CUTTING = Set.of("limit", "skip", "subList", "takeWhile");
 
   /** How many of the matching rows a query returns. */
-  enum Extent {
+  enum RowsReturned {
     /** It fails if there are several. */
     ONLY_ONE,
     ALL,
@@ -55,27 +55,28 @@ record SelectedRows(Check query, Extent extent, boolean keyed, boolean mayThrow)
 
   /** Returns whether an assignment to one of the rows is made to all that match the query. */
   boolean areAllChangedBy(Invocation assignment) {
-    return extent == Extent.ONLY_ONE || (extent == Extent.ALL && isInEachRound(assignment));
+    return extent == RowsReturned.ONLY_ONE
+        || (extent == RowsReturned.ALL && isInEachRound(assignment));
   }
 
   /** Returns whether a retry finds none of them after such an assignment, and goes on quietly. */
   boolean areSkippedAfter(Invocation assignment) {
     return keyed
         && areAllChangedBy(assignment)
-        && !(extent == Extent.ONLY_ONE && (mayThrow || mayThrow(assignment.frame())));
+        && !(extent == RowsReturned.ONLY_ONE && (mayThrow || mayThrow(assignment.frame())));
   }
 
-  private static Extent extentOf(Check query, MethodSymbol finder) {
+  private static RowsReturned extentOf(Check query, MethodSymbol finder) {
     if (LibraryName.LIMITING_FINDER.matches(query.call())
         || Words.of(query.condition()).contains("limit")
         || finder.parameterTypes().anyMatch(type -> PAGES.contains(type.simpleName()))) {
-      return Extent.FIRST;
+      return RowsReturned.FIRST;
     }
     String result = finder.owner().resolve(finder.declaration().returnType()).name();
     return LibraryTypes.isCollection(result)
             || Set.of("Stream", "Iterable", "Flux").stream().anyMatch(result::endsWith)
-        ? Extent.ALL
-        : Extent.ONLY_ONE;
+        ? RowsReturned.ALL
+        : RowsReturned.ONLY_ONE;
   }
 
   private static boolean mayThrow(Frame frame) {

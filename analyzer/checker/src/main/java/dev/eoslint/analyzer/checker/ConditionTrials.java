@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  *
  * @param withinBudget whether the search may try another run
  */
-record Certainty(ScenarioRunner runner, BooleanSupplier withinBudget) {
+record ConditionTrials(ScenarioRunner runner, BooleanSupplier withinBudget) {
 
   /**
    * Returns what keeps a harm from being certain: an unknown operand, or a condition that avoids

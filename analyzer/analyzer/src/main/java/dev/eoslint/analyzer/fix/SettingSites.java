@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The places that make up a setting. */
-final class Origins {
+final class SettingSites {
 
-  private Origins() {}
+  private SettingSites() {}
 
   /** Returns the statement or entry that puts the value under its key. */
   static Site entry(Setting setting) {
@@ -23,7 +23,7 @@ final class Origins {
   /** Returns the text that holds unless the environment overrides it, with its own origins. */
   static Optional<Value.Known> written(Value value) {
     if (value instanceof Value.External external) {
-      return external.defaultValue().flatMap(Origins::written);
+      return external.defaultValue().flatMap(SettingSites::written);
     }
     return value instanceof Value.Known known && !known.origins().isEmpty()
         ? Optional.of(known)

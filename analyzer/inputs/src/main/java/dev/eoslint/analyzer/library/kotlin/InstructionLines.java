@@ -30,7 +30,7 @@ import org.objectweb.asm.tree.TypeInsnNode;
  * <p>The decompiler reports one line of Java for each line number of the class file. One line of
  * Kotlin often becomes several of Java, so each instruction gets a number of its own.
  */
-final class Origins {
+final class InstructionLines {
   private static final int MOST_LINES = 0xFFFF;
   private static final int MOST_STEPS = 32;
 
@@ -97,7 +97,7 @@ final class Origins {
       // The decompiler need not report a line for these, which stand with what runs next.
       boolean looksAhead = instruction.getOpcode() == NEW || handlers.contains(instruction);
       Optional<Integer> javaLine =
-          Stream.iterate(instruction, Origins::successor)
+          Stream.iterate(instruction, InstructionLines::successor)
               .limit(looksAhead ? MOST_STEPS : 1)
               .flatMap(each -> Stream.ofNullable(javaLines.get(each)))
               .findFirst();

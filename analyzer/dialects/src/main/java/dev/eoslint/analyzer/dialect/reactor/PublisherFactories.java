@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Publishers that static methods make: {@code Mono.just}, {@code Flux.fromIterable}, ... */
-record Origins(Subscription subscription) {
+record PublisherFactories(Subscription subscription) {
 
   void subscribe(Publisher publisher, Path path, Downstream downstream) {
     if (publisher.operator().startsWith("merge")) {

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** What the profiles of the clients tell of the places where their settings are written. */
-final class ProfileSettings {
+final class SettingPlaces {
 
   /** One value of one key of one client, in whichever profile it is written. */
   record Choice(String module, Site client, String key, String value) {}
@@ -19,7 +19,7 @@ final class ProfileSettings {
   private final Map<Site, Boolean> local = new HashMap<>();
   private final Map<Site, Choice> choices = new HashMap<>();
 
-  ProfileSettings(KafkaApplication application) {
+  SettingPlaces(KafkaApplication application) {
     application
         .clients()
         .forEach(client -> client.configs().forEach(config -> add(client, config)));

@@ -11,8 +11,8 @@ import java.util.Optional;
  * Holder.get().clear()} that is {@code Holder}, and for a call without a receiver the calling
  * class.
  */
-public final class Origins {
-  private Origins() {}
+public final class ReceiverClasses {
+  private ReceiverClasses() {}
 
   /**
    * Returns the class whose static accessor gives the receiver, as {@code Holder.get()} does. An

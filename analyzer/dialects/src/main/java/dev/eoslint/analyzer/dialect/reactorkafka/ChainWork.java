@@ -10,7 +10,7 @@ import java.util.Set;
  * @param code where the part is built
  * @param subscribed the ids of the steps that its subscription has run
  */
-record Extent(Site code, Set<Integer> subscribed) {
+record ChainWork(Site code, Set<Integer> subscribed) {
 
   boolean contains(TracedStep step) {
     return step.isWithin(code) || subscribed.contains(step.id());

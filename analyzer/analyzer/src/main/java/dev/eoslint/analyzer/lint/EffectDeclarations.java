@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reads the list {@code effects} of the settings: classes with effects outside of Kafka. */
-final class ClientSettings {
+final class EffectDeclarations {
 
   private static final Pattern ITEM = Pattern.compile("\\[(\\d+)](?:\\.(.*))?");
   private static final Pattern LISTED = Pattern.compile("([A-Za-z]+)\\[\\d+]");
@@ -57,7 +57,7 @@ final class ClientSettings {
    *
    * @param complaints takes what is wrong, with its place
    */
-  ClientSettings(BiConsumer<Site, String> complaints) {
+  EffectDeclarations(BiConsumer<Site, String> complaints) {
     this.complaints = complaints;
   }
 
@@ -127,7 +127,7 @@ final class ClientSettings {
       String hint = SettingsSyntax.nearestOrAll(value, DeclaredClient.kindWords());
       return item.kind.isPresent() ? Optional.empty() : Optional.of("a kind of effect." + hint);
     } else if (property.equals("type")) {
-      item.type = Optional.of(value).filter(ClientSettings::isTypeName);
+      item.type = Optional.of(value).filter(EffectDeclarations::isTypeName);
       return item.type.isPresent()
           ? Optional.empty()
           : Optional.of("the qualified name of a class such as 'com.acme.pay.Gateway'.");
