@@ -108,7 +108,7 @@ public final class StaticMemberIdShared implements Rule {
                     deployment.name()))
         .withWhy(WHY)
         .withFix(
-            ("Build %s from a stable instance name, such as a StatefulSet pod name.")
+            "Build %s from a stable instance name, such as a StatefulSet pod name."
                 .formatted(id.spelling()))
         .withRelated(deployment.site(), "runs " + deployment.instances() + " instances")
         .withRelated(consumer.creation(), "the consumer");
