@@ -55,7 +55,10 @@ record EventKey(Optional<Flow> flow, boolean ofRecord) {
   String choice(Effect effect) {
     return "Use %s%s."
         .formatted(
-            context().eventId().filter(id -> !id.contains("+")).orElseGet(this::description),
+            context()
+                .eventId()
+                .map(id -> id.contains("+") ? "a unique event id, or topic-partition-offset" : id)
+                .orElseGet(this::description),
             partOf(effect).map(", with a suffix for each %s"::formatted).orElse(""));
   }
 
