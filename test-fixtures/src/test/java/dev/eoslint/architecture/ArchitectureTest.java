@@ -291,8 +291,8 @@ final class ArchitectureTest {
         .containsOnly(
             "ListenerProblems",
             "NewerReleases",
-            "ProfileSettings",
             "SettingFix",
+            "SettingPlaces",
             "StreamsGuaranteeValueRemoved");
   }
 
