@@ -7,6 +7,7 @@ import dev.eoslint.reports.BuildFailure;
 import dev.eoslint.reports.ReportNotWritable;
 import dev.eoslint.reports.ReportOptions;
 import dev.eoslint.reports.cache.ResultCache;
+import dev.eoslint.reports.cache.Transcript;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -131,8 +132,9 @@ public final class CheckMojo extends GateMojo {
   private @Nullable Boolean failOnGaps;
 
   /**
-   * Whether the log lists every info. Otherwise it shows the first few of each rule in a module and
-   * counts the rest, unless infos fail the build. The reports always hold all.
+   * Whether the log lists every info in full. Otherwise it shows the first few of each rule in a
+   * module and counts the rest, unless infos fail the build. A module that fails gives each of
+   * these one line. The reports always hold all.
    *
    * @since 0.1.0
    */
@@ -192,10 +194,7 @@ public final class CheckMojo extends GateMojo {
         new LoggedEntries(
             build.stateOfExecution("logged", new HashSet<>()),
             build.stateOfExecution("standIns", new HashMap<>()));
-    ModuleLog.print(
-        logged.takeNew(check.get(new GoalOutput.Findings(project.getId()))),
-        getLog(),
-        listsAllInfos(options));
+    Transcript own = logged.takeNew(check.get(new GoalOutput.Findings(project.getId())));
     boolean passed = false;
     try {
       ModuleVerdict.requireReports(unwritten);
@@ -213,9 +212,12 @@ public final class CheckMojo extends GateMojo {
                       /* quiet= */ !getLog().isInfoEnabled(), build.failsFast())));
       passed = true;
     } finally {
-      if (!passed) {
+      if (passed) {
+        ModuleLog.print(own, getLog(), listsAllInfos(options));
+      } else {
         // Maven skips the modules that follow a failure.
-        ModuleLog.printLater(
+        ModuleLog.printFailing(
+            own,
             logged.takeNew(
                 check.get(new GoalOutput.AllFindings(/* withReasons= */ !build.failsFast()))),
             getLog(),

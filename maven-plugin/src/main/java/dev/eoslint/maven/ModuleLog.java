@@ -151,12 +151,40 @@ final class ModuleLog {
     add(level, line);
   }
 
-  /** Logs what other modules report, which Maven may not get to. */
-  static void printLater(Transcript lines, Log log, boolean allInfos) {
-    if (lines.parts().stream().anyMatch(line -> !line.channel().equals(Level.DEBUG.name()))) {
+  /**
+   * Logs the lines of a module that fails, and then those of the others, which Maven may not get
+   * to. Without {@code allInfos}, an info keeps only its first line, so that it does not bury what
+   * fails.
+   */
+  static void printFailing(Transcript own, Transcript others, Log log, boolean allInfos) {
+    print(allInfos ? own : withOneLinePerInfo(own), log, allInfos);
+    if (others.parts().stream().anyMatch(line -> !line.channel().equals(Level.DEBUG.name()))) {
       log.info("In other modules:");
     }
-    print(lines, log, allInfos);
+    print(allInfos ? others : withOneLinePerInfo(others), log, allInfos);
+    if (!allInfos
+        && Stream.of(own, others)
+            .flatMap(lines -> lines.parts().stream())
+            .anyMatch(ModuleLog::isInfoWithDetails)) {
+      log.info(
+          "While the build fails, an info has one line. To see its fix, run with -Deoslint.showInfos.");
+    }
+  }
+
+  private static Transcript withOneLinePerInfo(Transcript lines) {
+    Transcript brief = new Transcript();
+    for (Transcript.Part part : lines.parts()) {
+      brief.add(
+          part.channel(),
+          isInfoWithDetails(part)
+              ? part.text().substring(0, part.text().indexOf('\n'))
+              : part.text());
+    }
+    return brief;
+  }
+
+  private static boolean isInfoWithDetails(Transcript.Part part) {
+    return part.channel().equals(Level.INFO.name()) && part.text().lines().count() > 1;
   }
 
   /**

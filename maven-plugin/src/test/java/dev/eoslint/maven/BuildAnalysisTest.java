@@ -15,6 +15,7 @@ import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.maven.BuildModule.Role;
 import dev.eoslint.reports.BuildFailure;
 import dev.eoslint.reports.ReportOptions;
+import dev.eoslint.reports.cache.Transcript;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -91,7 +92,8 @@ final class BuildAnalysisTest {
     LoggedEntries logged = new LoggedEntries(new HashSet<>(), new HashMap<>());
     assertThat(logged.takeNew(check.get(new GoalOutput.Findings("orders"))).parts()).isNotEmpty();
 
-    ModuleLog.printLater(logged.takeNew(check.get(new GoalOutput.AllFindings(true))), log, false);
+    ModuleLog.printFailing(
+        new Transcript(), logged.takeNew(check.get(new GoalOutput.AllFindings(true))), log, false);
 
     assertThat(String.join("\n", log.lines()))
         .contains("In other modules:", "B.java")

@@ -94,6 +94,36 @@ final class ModuleLogTest {
   }
 
   @Test
+  void failingModuleGivesEachInfoOneLineUnlessAllAreAskedFor() {
+    Finding info =
+        new Finding(
+            "an-info",
+            Severity.INFO,
+            Confidence.LOW,
+            "It may repeat.",
+            Site.startOf("B.java"),
+            List.of(),
+            List.of(),
+            "",
+            "Look at it.",
+            Counterexample.NONE);
+    new ModuleLog(transcript, ModuleLog.PREFIX)
+        .write(result(root, List.of(withRemedy("A.java"), info), List.of()));
+    RecordingLog brief = new RecordingLog();
+    RecordingLog full = new RecordingLog();
+
+    ModuleLog.printFailing(transcript, new Transcript(), brief, /* allInfos= */ false);
+    ModuleLog.printFailing(transcript, new Transcript(), full, /* allInfos= */ true);
+
+    assertThat(String.join("\n", textOf(brief)))
+        .contains("fix: Check first.", "an-info: It may repeat.", "-Deoslint.showInfos")
+        .doesNotContain("Look at it.");
+    assertThat(String.join("\n", textOf(full)))
+        .contains("fix: Look at it.")
+        .doesNotContain("-Deoslint.showInfos");
+  }
+
+  @Test
   void logsAGapInsteadOfItsNotice() {
     new ModuleLog(transcript, ModuleLog.PREFIX)
         .write(Results.withGapIn("A.java", result(root, List.of(), List.of(incomplete("A.java")))));
