@@ -102,6 +102,19 @@ final class ConfigFixTest {
   }
 
   @Test
+  void addsToTheApplicationsFileAndNotToThatOfItsLibrary() throws Exception {
+    String library = "spring.application.name=shared\n";
+    project
+        .write("settings.gradle", "include 'tools'")
+        .write("build.gradle", "dependencies { implementation project(':tools') }");
+    project.write("tools/build.gradle", "").write("tools/" + PROPERTIES, library);
+    project.listener("").write(YAML, PREFIX);
+
+    assertThat(project.fixed(YAML)).contains("isolation-level: read_committed");
+    assertThat(project.read("tools/" + PROPERTIES)).isEqualTo(library);
+  }
+
+  @Test
   void addsToAMappingInBraces() throws Exception {
     project.listener("").write(YAML, PREFIX + "spring.kafka.consumer: {group-id: relay}");
 

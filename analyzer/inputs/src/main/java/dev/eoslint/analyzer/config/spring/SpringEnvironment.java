@@ -161,7 +161,8 @@ public final class SpringEnvironment {
         .filter(layer -> layer.layer().holds(active))
         .sorted(RankedLayer.order(active))
         .forEach(layer -> ordered.addAll(imports.withImported(layer.layer(), active)));
-    return SpringProperties.merge(profile, active, ordered, variables);
+    List<String> files = layers.stream().map(each -> each.layer().document().path()).toList();
+    return SpringProperties.merge(profile, active, ordered, variables, files);
   }
 
   /** Returns whether a profile expression holds, if the active profiles are known. */

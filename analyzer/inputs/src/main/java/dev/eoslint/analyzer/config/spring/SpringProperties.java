@@ -33,13 +33,16 @@ public final class SpringProperties {
   private final Map<String, SpringProperty> properties;
   private final Set<String> writtenKeys;
   private final EnvironmentVariables variables;
+  private final List<String> files;
 
   private SpringProperties(
       Optional<String> profile,
       ActiveProfiles active,
       Map<String, SpringProperty> properties,
       Set<String> writtenKeys,
-      EnvironmentVariables variables) {
+      EnvironmentVariables variables,
+      List<String> files) {
+    this.files = files;
     this.profile = profile;
     this.active = active;
     this.properties = properties;
@@ -53,12 +56,14 @@ public final class SpringProperties {
    * @param profile the name of the view
    * @param layers from the lowest to the highest precedence
    * @param variables what overrides them
+   * @param files see {@link #files()}
    */
   static SpringProperties merge(
       Optional<String> profile,
       ActiveProfiles active,
       List<Layer> layers,
-      EnvironmentVariables variables) {
+      EnvironmentVariables variables,
+      List<String> files) {
     Map<String, Written> winners = new LinkedHashMap<>();
     Set<String> writtenKeys = new HashSet<>();
     for (Layer layer : layers) {
@@ -74,12 +79,19 @@ public final class SpringProperties {
     }
     Map<String, SpringProperty> properties =
         new PropertyResolver(winners, writtenKeys, variables).resolveAll();
-    return new SpringProperties(profile, active, properties, writtenKeys, variables);
+    return new SpringProperties(profile, active, properties, writtenKeys, variables, files);
   }
 
   /** Returns the profile of this view; empty for the view without a profile. */
   public Optional<String> profile() {
     return profile;
+  }
+
+  /**
+   * Returns the paths of the application's files in all views: those of libraries before its own.
+   */
+  public List<String> files() {
+    return files;
   }
 
   /** Returns whether an expression such as {@code !test} holds in this view. */
@@ -138,7 +150,7 @@ public final class SpringProperties {
     }
     Map<String, SpringProperty> merged = new LinkedHashMap<>(properties);
     promoted.forEach(property -> merged.put(SpringNames.uniform(property.key()), property));
-    return new SpringProperties(profile, active, merged, writtenKeys, variables);
+    return new SpringProperties(profile, active, merged, writtenKeys, variables, files);
   }
 
   /** Returns all properties. */

@@ -246,16 +246,19 @@ public final class BootSettings {
     return new KeyNaming(mainFile(view), role + ".properties.", dedicated);
   }
 
-  /** Properties also come from deployment files, whose format says nothing about Boot's files. */
+  /**
+   * Returns the file that a new property belongs in. A line in the file of one profile would miss
+   * the others, and one in a served file or a library would reach other services.
+   */
   public static String mainFile(SpringProperties view) {
+    List<String> folders = view.files().stream().map(Folders::parent).toList();
     return view.under("spring").stream()
         .map(property -> property.site().file())
-        .filter(file -> file.startsWith("application", file.lastIndexOf('/') + 1))
-        // A line in the file of one profile would miss the others, and one in a served file would
-        // reach other services.
+        .filter(file -> Folders.name(file).startsWith("application"))
         .max(
             Comparator.comparing((String file) -> !Folders.name(file).contains("-"))
                 .thenComparing(file -> Folders.parent(file).endsWith("resources"))
+                .thenComparing(file -> folders.indexOf(Folders.parent(file)))
                 .thenComparing(Comparator.naturalOrder()))
         .orElse("application.properties");
   }
