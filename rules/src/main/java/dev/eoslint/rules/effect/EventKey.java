@@ -2,6 +2,7 @@ package dev.eoslint.rules.effect;
 
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.FixContext;
+import dev.eoslint.analyzer.model.FixContext.EventId;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.rule.Remedy;
 import java.util.Locale;
@@ -34,7 +35,7 @@ record EventKey(Optional<Flow> flow, boolean ofRecord) {
 
   /** Returns the expression for the method that receives the record. */
   String inEntry() {
-    return prefixed("", context().eventId().orElseGet(this::blank));
+    return prefixed("", context().eventId().map(EventId::code).orElseGet(this::blank));
   }
 
   /**
@@ -57,7 +58,9 @@ record EventKey(Optional<Flow> flow, boolean ofRecord) {
         .formatted(
             context()
                 .eventId()
-                .map(id -> id.contains("+") ? "a unique event id, or topic-partition-offset" : id)
+                .map(
+                    id ->
+                        id.isOffset() ? "a unique event id, or topic-partition-offset" : id.code())
                 .orElseGet(this::description),
             partOf(effect).map(", with a suffix for each %s"::formatted).orElse(""));
   }
@@ -76,6 +79,7 @@ record EventKey(Optional<Flow> flow, boolean ofRecord) {
             () ->
                 context()
                     .eventId()
+                    .map(EventId::code)
                     .map(id -> effect.path().isEmpty() ? id : "<pass in %s>".formatted(id)))
         .orElseGet(this::blank);
   }
@@ -109,8 +113,7 @@ record EventKey(Optional<Flow> flow, boolean ofRecord) {
   }
 
   /**
-   * Describes the id to take. An offset is none if a relay or a retry topic publishes the event
-   * again.
+   * Describes the id to take where the code shows neither an id nor an offset that a retry keeps.
    */
   private String description() {
     return ofRecord

@@ -6,14 +6,22 @@ import java.util.Optional;
 /**
  * The names and clients of a flow's own code, from which its fixes are written as code.
  *
- * @param eventId an expression for the id of the record, in the method that receives it
+ * @param eventId the id of the record, in the method that receives it
  * @param database how that method can reach the relational database; empty if none is seen
  * @param calls its effects that are not safe to repeat by themselves
  */
 @Internal
-public record FixContext(Optional<String> eventId, Optional<Database> database, List<Call> calls) {
+public record FixContext(Optional<EventId> eventId, Optional<Database> database, List<Call> calls) {
   public static final FixContext NONE =
       new FixContext(Optional.empty(), Optional.empty(), List.of());
+
+  /**
+   * What identifies a record.
+   *
+   * @param code an expression with the user's variables
+   * @param isOffset whether it is the record's position, for want of an id in the event
+   */
+  public record EventId(String code, boolean isOffset) {}
 
   /** The SQL dialects that have a statement for inserting a row unless it exists. */
   public enum SqlDialect {

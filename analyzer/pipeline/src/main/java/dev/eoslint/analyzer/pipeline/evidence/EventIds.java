@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.names.Guess;
+import dev.eoslint.analyzer.model.FixContext.EventId;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
@@ -27,7 +28,7 @@ record EventIds(MethodSymbol entry, boolean copiesRecord) {
   private static final String RECORD = "ConsumerRecord";
 
   /** Returns the expression for a place in the receiving method. */
-  Optional<String> inEntry(Site place) {
+  Optional<EventId> inEntry(Site place) {
     return idAmong(receivedAt(place), entry.owner());
   }
 
@@ -35,7 +36,7 @@ record EventIds(MethodSymbol entry, boolean copiesRecord) {
    * Returns the expression in a method that the entry calls at {@code place}. Only a parameter of a
    * received type counts, since another may be an outgoing event, or its id.
    */
-  Optional<String> inCallee(MethodSymbol callee, Site place) {
+  Optional<EventId> inCallee(MethodSymbol callee, Site place) {
     Set<String> received =
         receivedAt(place).stream()
             .map(each -> entry.owner().resolve(each.type()))
@@ -106,7 +107,7 @@ record EventIds(MethodSymbol entry, boolean copiesRecord) {
     return start;
   }
 
-  private Optional<String> idAmong(List<Variable> variables, TypeSymbol scope) {
+  private Optional<EventId> idAmong(List<Variable> variables, TypeSymbol scope) {
     return Stream.concat(
             variables.stream()
                 .flatMap(
@@ -114,7 +115,8 @@ record EventIds(MethodSymbol entry, boolean copiesRecord) {
                         (isId(each.name())
                                 ? Optional.of(each.name())
                                 : idOf(each.name(), scope.resolve(each.type())))
-                            .stream()),
+                            .stream())
+                .map(code -> new EventId(code, /* isOffset= */ false)),
             variables.stream()
                 .filter(
                     each ->
@@ -124,7 +126,8 @@ record EventIds(MethodSymbol entry, boolean copiesRecord) {
                 .map(
                     each ->
                         "%1$s.topic() + \"-\" + %1$s.partition() + \"-\" + %1$s.offset()"
-                            .formatted(each.name())))
+                            .formatted(each.name()))
+                .map(code -> new EventId(code, /* isOffset= */ true)))
         .findFirst();
   }
 

@@ -130,7 +130,8 @@ record FixSurvey(FlowCode code, StoreSetup stores) {
                 method ->
                     method.equals(ids.entry())
                         ? ids.inEntry(site)
-                        : ids.inCallee(method, placeInEntry(event))),
+                        : ids.inCallee(method, placeInEntry(event)))
+            .map(FixContext.EventId::code),
         receiver,
         Syntax.argumentsAt(site, frame).findFirst().flatMap(Expression::variableName),
         isInLoop(event, ids),
