@@ -2,8 +2,12 @@ package dev.eoslint.fix;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.eoslint.analyzer.lint.LintRequest;
+import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.fixtures.ShippedLinter;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,6 +23,11 @@ final class SpringSnippetsTest {
   private static final String MISMATCH = "transaction-manager-mismatch";
   private static final String SWALLOWED = "error-swallowed-in-transaction";
   private static final String SKIPPED = "failure-skipped-then-committed";
+  private static final String UNCOMMITTED = "recovered-record-not-committed";
+  private static final Path PROVEN_PROCESSOR =
+      Path.of(
+          "../verification/spring-proofs/src/test/java/dev/eoslint/proofs/beans/DeadLettersAfterRollback.java");
+  private static final String OWN = "<your recoverer>";
   private static final String PREFIX =
       "spring.kafka.producer.transaction-id-prefix=relay-${HOSTNAME}-";
   private static final String SEND = "kafka.send(topic, id)";
@@ -42,7 +51,10 @@ final class SpringSnippetsTest {
       "factory.getContainerProperties().setKafkaAwareTransactionManager(manager);";
   private static final String CODE =
       """
+      import java.util.Map;
       import javax.sql.DataSource;
+      import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+      import org.apache.kafka.common.TopicPartition;
       import org.springframework.beans.factory.annotation.Autowired;
       import org.springframework.context.annotation.*;
       import org.springframework.jdbc.core.*;
@@ -179,7 +191,7 @@ final class SpringSnippetsTest {
       insert("beans", FACTORY);
       insert("setters", transactional ? SET_MANAGER : "");
     }
-    String code = codeOf(transactional ? SWALLOWED : SKIPPED);
+    String code = transactional ? processorOf(SWALLOWED) : codeOf(SKIPPED);
 
     insert("ignored", "throw new IllegalStateException(e);");
     insert(
@@ -187,7 +199,7 @@ final class SpringSnippetsTest {
         code.replace("<factory>", "factory").replace("<template>", "template"));
 
     assertThat(project.failing()).isEmpty();
-    assertThat(project.rules()).doesNotContain(SKIPPED, "recovered-record-not-committed");
+    assertThat(project.rules()).doesNotContain(SKIPPED, UNCOMMITTED);
   }
 
   @Test
@@ -215,7 +227,8 @@ final class SpringSnippetsTest {
     insert("beans", handler);
     assertThat(only(SKIPPED).message()).contains("10 rollbacks");
 
-    insert("beans", codeOf(SKIPPED));
+    assertThat(processorOf(SKIPPED).contains(OWN)).isEqualTo(!handler.isEmpty());
+    insert("beans", processorOf(SKIPPED).replace(OWN, "new DeadLetterPublishingRecoverer(kafka)"));
 
     assertThat(project.rules()).doesNotContain(SKIPPED);
   }
@@ -231,7 +244,10 @@ final class SpringSnippetsTest {
 
     insert(
         "setters",
-        codeOf(SKIPPED).replace("<factory>", "factory").replace("<template>", "template"));
+        processorOf(SKIPPED)
+            .replace(OWN, "new DeadLetterPublishingRecoverer(template)")
+            .replace("<factory>", "factory")
+            .replace("<template>", "template"));
 
     assertThat(project.rules()).doesNotContain(SKIPPED);
   }
@@ -253,15 +269,46 @@ final class SpringSnippetsTest {
     assertThat(only("abort-without-rewind").counterexample().steps()).isEmpty();
   }
 
-  @Test
-  void oldReleaseGetsNoConstructorThatItLacks() throws IOException {
+  void oldReleaseGetsNoRecovererThatNeedsTheConsumer() throws IOException {
     write(LISTENER, SEND + ";");
-    project.replace("build.gradle", "3.3.10", "2.3.8.RELEASE");
+    project.replace("build.gradle", "3.3.10", "2.8.11");
 
-    Finding finding = only(SKIPPED);
+    assertThat(codeOf(SKIPPED))
+        .contains("DefaultAfterRollbackProcessor")
+        .doesNotContain("consumer", "true");
+  }
 
-    assertThat(finding.fix()).contains("setCommitRecovered(true)");
-    assertThat(finding.remedy().snippet()).isEmpty();
+  @Test
+  void recovererThatSendsTheOffsetNeedsNoFlagAndLeavesNothingUnchecked() throws IOException {
+    write(LISTENER, SEND + ";");
+    insert(
+        "beans",
+        """
+        @Bean AfterRollbackProcessor<Object, Object> afterRollback(KafkaTemplate<?, ?> kafka) {
+          var recoverer = new DeadLetterPublishingRecoverer(kafka);
+          return new DefaultAfterRollbackProcessor<>(recoverer, new FixedBackOff(5_000, 12));
+        }""");
+
+    replace(
+        "var recoverer = new DeadLetterPublishingRecoverer(kafka);",
+        processorOf(UNCOMMITTED)
+            .replace(OWN, "new DeadLetterPublishingRecoverer(kafka)")
+            .replace("<template>", "kafka"));
+
+    assertThat(project.rules()).doesNotContain(UNCOMMITTED);
+    assertThat(
+            ShippedLinter.INSTANCE
+                .lint(
+                    new LintRequest(
+                        project.root(), List.of(project.root()), LintSettings.defaults()))
+                .coverage()
+                .mainChecks()
+                .unchecked())
+        .isEmpty();
+
+    replace("tx.sendOffsetsToTransaction(offsets, consumer.groupMetadata());", "");
+
+    assertThat(project.rules()).contains(UNCOMMITTED);
   }
 
   private void write(String callers, String publish) throws IOException {
@@ -288,6 +335,18 @@ final class SpringSnippetsTest {
   private String codeOf(String rule) {
     String code = only(rule).remedy().snippet().orElseThrow().text();
     assertThat(code.lines()).hasSizeLessThanOrEqualTo(5).allMatch(line -> line.length() <= 92);
+    return code;
+  }
+
+  /**
+   * Returns the code of a fix with a recoverer, which must be the one that is proven on a broker.
+   */
+  private String processorOf(String rule) throws IOException {
+    String code = only(rule).remedy().snippet().orElseThrow().text();
+    String recoverer = code.substring(code.indexOf("ConsumerAware"), code.indexOf("});"));
+    assertThat(Files.readString(PROVEN_PROCESSOR))
+        .containsIgnoringWhitespaces(recoverer.replace("<template>", "kafka"));
+    assertThat(code.lines()).allMatch(line -> line.length() <= 92);
     return code;
   }
 

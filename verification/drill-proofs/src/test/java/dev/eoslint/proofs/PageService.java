@@ -26,7 +26,10 @@ record PageService(Map<String, String> files) {
   /** The page leaves out imports and lets Lombok write the constructor. */
   private static final String IMPORTS =
       """
+      import java.util.Map;
       import javax.sql.DataSource;
+      import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+      import org.apache.kafka.common.TopicPartition;
       import org.springframework.beans.factory.annotation.Autowired;
       import org.springframework.context.annotation.*;
       import org.springframework.jdbc.core.JdbcTemplate;

@@ -9,6 +9,7 @@ import dev.eoslint.proofs.beans.AckOnlyOnSuccess;
 import dev.eoslint.proofs.beans.AckThenForwardInSteps;
 import dev.eoslint.proofs.beans.AckThenStore;
 import dev.eoslint.proofs.beans.AsyncStore;
+import dev.eoslint.proofs.beans.CommitRecovered;
 import dev.eoslint.proofs.beans.ConsumersFromOwnMap;
 import dev.eoslint.proofs.beans.ConsumersFromProperties;
 import dev.eoslint.proofs.beans.ContainerWithManager;
@@ -200,6 +201,10 @@ enum BootProgram {
   FULL_BATCH(slowBatches(BootProgram.FULL_BATCH_SIZE), "transaction-outlives-timeout"),
   SMALL_BATCHES(slowBatches(1)),
 
+  // OutageProofTest
+  OUTAGE_WITH_COMMIT_RECOVERED(impatient(CommitRecovered.class)),
+  OUTAGE_WITH_RECOVERER(impatient(DeadLettersAfterRollback.class)),
+
   // VerdictProofTest
   EXACTLY_ONCE(
       new BootProject(ForwardInSteps.class, Steps.class).transactional(),
@@ -260,6 +265,20 @@ enum BootProgram {
 
   BootApplication start(Broker broker, Gateway gateway) {
     return new BootLauncher(this, broker).start("gateway=" + gateway.address());
+  }
+
+  /** Starts the application with producers that reach the broker over its {@link Line}. */
+  BootApplication startOverLine(Broker broker) {
+    return new BootLauncher(this, broker)
+        .start("spring.kafka.producer.bootstrap-servers=" + broker.line().bootstrapServers());
+  }
+
+  private static BootProject impatient(Class<?> processor) {
+    return new BootProject(Forward.class, processor)
+        .transactional()
+        .with("spring.kafka.listener.auto-startup=false")
+        .with("spring.kafka.producer.properties.max.block.ms=3000")
+        .with("spring.kafka.producer.properties.transaction.timeout.ms=10000");
   }
 
   private static BootProject slowBatches(int size) {

@@ -78,6 +78,15 @@ final class TransactionProofTest {
   }
 
   @Test
+  void recovererCommitsTheOffsetOfItsDeadLetter(Broker broker) {
+    try (BootApplication app = BootProgram.RECOVERY_AFTER_ROLLBACK.start(broker)) {
+      app.consume("bad");
+
+      assertThat(app.deadLetters()).containsExactly("bad");
+    }
+  }
+
+  @Test
   void sendOnAnotherThreadThrows(Broker broker) {
     try (BootApplication app = BootProgram.SEND_IN_TASK.start(broker)) {
       assertThatThrownBy(() -> app.bean(SendInTask.class).accept("good"))

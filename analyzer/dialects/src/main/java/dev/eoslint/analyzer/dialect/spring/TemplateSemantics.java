@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.dialect.kafka.KafkaClientSemantics;
 import dev.eoslint.analyzer.dialect.kafka.offsets.OffsetTransfers;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
+import dev.eoslint.analyzer.dialect.spring.delivery.RecovererOffsets;
 import dev.eoslint.analyzer.dialect.spring.delivery.SpringWording;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
@@ -230,6 +231,9 @@ final class TemplateSemantics implements LibrarySemantics {
   }
 
   private AbstractValue sendOffsets(Invocation invocation) {
+    if (new RecovererOffsets(facts).note(invocation)) {
+      return AbstractValue.opaque();
+    }
     boolean placed =
         facts.addToEnclosing(
             new Action.OffsetCommit(

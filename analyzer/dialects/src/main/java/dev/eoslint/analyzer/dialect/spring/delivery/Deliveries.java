@@ -128,12 +128,7 @@ public final class Deliveries {
     Optional<Behavior> drop =
         lacksHandler
             ? Optional.of(Behavior.DROPS_AFTER_RETRIES)
-            : Optional.of(Behavior.DROPS_AFTER_ROLLBACKS)
-                .filter(
-                    any ->
-                        container.transactional()
-                            && !container.batches()
-                            && errorHandlers.leavesRollbacksToDefault(handlers, container, at));
+            : dropDespite(handlers, container, at);
     defaults.inspect(container, handlers, drop, flow, at);
     if (settings.isSetUpElsewhere(container, mode)) {
       flow.note(
@@ -154,6 +149,16 @@ public final class Deliveries {
     }
     runs.add(new Run(container, mode, facts.trace(), flow));
     return flow;
+  }
+
+  /** Returns how a container drops a record that rolls back past its handlers, if it does. */
+  private Optional<Behavior> dropDespite(
+      ErrorHandlers.Found handlers, ListenerContainer container, Execution at) {
+    return container.transactional()
+            && !container.batches()
+            && errorHandlers.leavesRollbacksToDefault(handlers, container, at)
+        ? Optional.of(Behavior.DROPS_AFTER_ROLLBACKS)
+        : Optional.empty();
   }
 
   /** Another bean or a company's starter may add one. */

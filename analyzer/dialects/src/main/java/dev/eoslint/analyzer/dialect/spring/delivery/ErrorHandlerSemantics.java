@@ -145,13 +145,7 @@ public final class ErrorHandlerSemantics implements LibrarySemantics {
       call.argument(0)
           .ifPresent(
               recoverer ->
-                  call.engine()
-                      .run(
-                          recoverer,
-                          List.of(),
-                          call.state(),
-                          call.frame(),
-                          Engine.Timing.ELSEWHERE));
+                  call.run(recoverer, RecovererOffsets.argumentsOf(call), Engine.Timing.ELSEWHERE));
     } else {
       attributes.putAll(BackOffs.attributes(call));
       if (isBounded(call)) {

@@ -17,23 +17,42 @@ import java.util.Optional;
 record RecoveryAdvice(
     Optional<KafkaVersion> version, boolean transactional, boolean configuredByBoot) {
   private static final KafkaVersion DEFAULT_ERROR_HANDLER = new KafkaVersion(2, 8, 0);
-  private static final KafkaVersion COMMITTING_CONSTRUCTOR = new KafkaVersion(2, 5, 3);
-  private static final String COMMITS = ", so the container's transaction commits.";
-  private static final String SETTERS =
-      "Call setKafkaTemplate() and setCommitRecovered(true) on the processor.";
 
+  /** Since this release, a processor gives its recoverer the consumer for every exception. */
+  private static final KafkaVersion RECOVERER_GETS_CONSUMER = new KafkaVersion(2, 9, 0);
+
+  private static final String COMMITS = ", so the container's transaction commits.";
+
+  /**
+   * A recoverer that commits the dead letter and the offset together. {@code commitRecovered} does
+   * that too, but makes the container skip its poll if it cannot begin a transaction.
+   */
+  private static final String RECOVERER =
+      """
+      var deadLetters = %s;
+      ConsumerAwareRecordRecoverer recoverer = (failed, consumer, cause) ->
+          <template>.executeInTransaction(tx -> {
+            deadLetters.accept(failed, consumer, cause);
+            var partition = new TopicPartition(failed.topic(), failed.partition());
+            var offsets = Map.of(partition, new OffsetAndMetadata(failed.offset() + 1));
+            tx.sendOffsetsToTransaction(offsets, consumer.groupMetadata());
+            return null;
+          });
+      """;
+
+  private static final String NEW_RECOVERER = "new DeadLetterPublishingRecoverer(<template>)";
+
+  /** Stands for a recoverer that exists, since that may send to other topics than a new one. */
+  private static final String OWN_RECOVERER = "<your recoverer>";
+
+  private static final String PROCESSOR =
+      "new DefaultAfterRollbackProcessor<>(recoverer, new FixedBackOff(5_000, 12))";
   private static final String PROCESSOR_BEAN =
       """
       @Bean
       AfterRollbackProcessor<Object, Object> afterRollback(KafkaTemplate<?, ?> kafka) {
-        return new DefaultAfterRollbackProcessor<>(
-            new DeadLetterPublishingRecoverer(kafka), new FixedBackOff(5_000, 12), kafka, true);
+      %s  return %s;
       }""";
-  private static final String PROCESSOR_ON_FACTORY =
-      """
-      <factory>.setAfterRollbackProcessor(new DefaultAfterRollbackProcessor<>(
-          new DeadLetterPublishingRecoverer(<template>), new FixedBackOff(5_000, 12),
-          <template>, true));""";
   private static final String HANDLER_BEAN =
       """
       @Bean
@@ -69,16 +88,21 @@ record RecoveryAdvice(
         .with(Mistake.DROPPED_RECORD, replace("Replace", handlers));
   }
 
-  /** Returns the fix for a container that has only the default handling. */
-  Explanation addHandler() {
-    return deadLetters(configuredByBoot ? "Declare" : "Give the container factory", "");
+  /** Returns the fix for a container that leaves some or all failures to the default handling. */
+  Explanation addHandler(boolean hasRecoverer) {
+    return deadLetters(configuredByBoot ? "Declare" : "Give the container factory", hasRecoverer);
   }
 
   /** Returns the fix for a processor that does not commit the offset of a recovered record. */
-  String commitRecovered() {
-    return isBefore(COMMITTING_CONSTRUCTOR)
-        ? SETTERS
-        : "Pass the transactional template and true: new DefaultAfterRollbackProcessor<>(recoverer, backOff, template, true).";
+  Explanation commitRecovered() {
+    String caveat = " With commitRecovered instead, an outage of the brokers can skip records.";
+    return isBefore(RECOVERER_GETS_CONSUMER)
+        ? Explanation.ofFix(
+            "Upgrade Spring Kafka to 2.9 or later, and let the recoverer send the offset in the dead letter's transaction."
+                + caveat)
+        : Explanation.ofFix(
+                "Let the recoverer send the offset in the dead letter's transaction." + caveat)
+            .withCode(RECOVERER.formatted(OWN_RECOVERER).strip());
   }
 
   /**
@@ -90,7 +114,8 @@ record RecoveryAdvice(
   private Explanation rethrow(String action, ErrorHandlers.Found handlers, boolean abort) {
     if (!handlers.any()) {
       return deadLetters(
-          action + (configuredByBoot ? ", and declare" : ", and give the container factory"), "");
+          action + (configuredByBoot ? ", and declare" : ", and give the container factory"),
+          /* hasRecoverer= */ false);
     }
     return handlers
             .described()
@@ -107,7 +132,7 @@ record RecoveryAdvice(
 
   private Explanation replace(String action, ErrorHandlers.Found handlers) {
     if (handlers.usesRetryTopics()) {
-      return deadLetters(action + " the retry topics with", "");
+      return deadLetters(action + " the retry topics with", /* hasRecoverer= */ false);
     }
     Optional<Delivery.ErrorHandler> handler = handlers.described();
     return deadLetters(
@@ -115,26 +140,34 @@ record RecoveryAdvice(
             + (handler.filter(Delivery.ErrorHandler::afterRollback).isPresent()
                 ? " the processor with"
                 : " the error handler with"),
-        handler.filter(RecoveryAdvice::keepsRecord).isPresent()
-            ? " Keep your recoverer, and send any failure event from it."
-            : "");
+        handler.filter(RecoveryAdvice::keepsRecord).isPresent());
   }
 
   /** Returns a fix that ends {@code action} with the handler that fits this container. */
-  private Explanation deadLetters(String action, String caveat) {
+  private Explanation deadLetters(String action, boolean hasRecoverer) {
+    String caveat = hasRecoverer ? " Keep your recoverer, and send any failure event from it." : "";
     String fix =
         "%s %s that has a back-off and a DeadLetterPublishingRecoverer."
             .formatted(action, handlerName());
     if (transactional) {
-      return isBefore(COMMITTING_CONSTRUCTOR)
-          ? Explanation.ofFix(fix + " " + SETTERS)
-          : Explanation.ofFix(fix + caveat)
-              .withCode(configuredByBoot ? PROCESSOR_BEAN : PROCESSOR_ON_FACTORY);
+      return Explanation.ofFix(fix + caveat)
+          .withCode(processorCode(hasRecoverer ? OWN_RECOVERER : NEW_RECOVERER));
     }
     return isBefore(DEFAULT_ERROR_HANDLER)
         ? Explanation.ofFix("Upgrade Spring Kafka to 2.8 or later. " + fix)
         : Explanation.ofFix(fix + caveat)
             .withCode(configuredByBoot ? HANDLER_BEAN : HANDLER_ON_FACTORY);
+  }
+
+  private String processorCode(String deadLetters) {
+    String recoverer =
+        (isBefore(RECOVERER_GETS_CONSUMER)
+                ? "ConsumerRecordRecoverer recoverer = %s;\n"
+                : RECOVERER)
+            .formatted(deadLetters);
+    return configuredByBoot
+        ? PROCESSOR_BEAN.formatted(recoverer.replace("<template>", "kafka").indent(2), PROCESSOR)
+        : "%s<factory>.setAfterRollbackProcessor(\n    %s);".formatted(recoverer, PROCESSOR);
   }
 
   private String handlerName() {

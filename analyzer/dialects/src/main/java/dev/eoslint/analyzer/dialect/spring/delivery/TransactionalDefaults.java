@@ -11,6 +11,7 @@ import dev.eoslint.analyzer.facts.Trace;
 import dev.eoslint.analyzer.model.DeliveryHazard.ContainerDefault;
 import dev.eoslint.analyzer.model.DeliveryHazard.ContainerDefault.Behavior;
 import dev.eoslint.analyzer.model.Explanation;
+import dev.eoslint.analyzer.model.FailureHandler;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Site;
 import java.util.ArrayList;
@@ -39,7 +40,12 @@ final class TransactionalDefaults {
       }""";
 
   private record Found(
-      Behavior behavior, Site site, ListenerContainer container, FlowFact flow, Trace trace) {}
+      Behavior behavior,
+      Site site,
+      ListenerContainer container,
+      FlowFact flow,
+      Trace trace,
+      boolean hasRecoverer) {}
 
   private final FactCollector facts;
   private final SpringBeans beans;
@@ -75,12 +81,21 @@ final class TransactionalDefaults {
     if (!container.transactional()) {
       return;
     }
+    boolean hasRecoverer =
+        handlers.described().filter(it -> it.means() == FailureHandler.RECOVERER).isPresent();
     Site factory = container.ownFactory(at).orElse(container.annotation().site());
     if (drop.isPresent() && !FailurePaths.neverRecovers(container, handlers, at)) {
-      found.add(new Found(drop.get(), factory, container, flow, facts.trace()));
+      found.add(new Found(drop.get(), factory, container, flow, facts.trace(), hasRecoverer));
     }
     if (failures.canStopWhenFenced() && stops.filter(value -> !value.isKnown(false)).isEmpty()) {
-      found.add(new Found(Behavior.SKIPS_FENCED_RECORDS, factory, container, flow, facts.trace()));
+      found.add(
+          new Found(
+              Behavior.SKIPS_FENCED_RECORDS,
+              factory,
+              container,
+              flow,
+              facts.trace(),
+              hasRecoverer));
     }
     handlers
         .library(at)
@@ -90,7 +105,12 @@ final class TransactionalDefaults {
             site ->
                 found.add(
                     new Found(
-                        Behavior.LEAVES_RECOVERED_OFFSET, site, container, flow, facts.trace())));
+                        Behavior.LEAVES_RECOVERED_OFFSET,
+                        site,
+                        container,
+                        flow,
+                        facts.trace(),
+                        hasRecoverer)));
   }
 
   private static boolean leavesOffsetOfDeadLetter(LibraryObject handler) {
@@ -107,9 +127,7 @@ final class TransactionalDefaults {
   void finish() {
     for (Found each : found) {
       boolean works = each.trace().events().stream().anyMatch(Event::isWorkOrUnseenWork);
-      if (works
-          && !(each.behavior() == Behavior.SKIPS_FENCED_RECORDS
-              && mayGetStopLater(each.container()))) {
+      if (works && !isMendedElsewhere(each)) {
         facts.addHazard(
             new ContainerDefault(
                 each.site(),
@@ -129,6 +147,15 @@ final class TransactionalDefaults {
                                     Grounds.Assumption.Kind.CONTAINER_DEFAULT))));
       }
     }
+  }
+
+  /** Returns whether code other than the container's setup may make up for the default. */
+  private boolean isMendedElsewhere(Found each) {
+    return switch (each.behavior()) {
+      case DROPS_AFTER_RETRIES, DROPS_AFTER_ROLLBACKS -> false;
+      case SKIPS_FENCED_RECORDS -> mayGetStopLater(each.container());
+      case LEAVES_RECOVERED_OFFSET -> new RecovererOffsets(facts).areSentBy(each.site());
+    };
   }
 
   /**
@@ -174,14 +201,14 @@ final class TransactionalDefaults {
     return switch (each.behavior()) {
       case DROPS_AFTER_RETRIES ->
           advice
-              .addHandler()
+              .addHandler(each.hasRecoverer())
               .withMessage(
                   "Transactional container drops a failed record after 10 attempts without a pause.")
               .withWhy(
                   "Even a short outage of a database or service loses every record that is read during it.");
       case DROPS_AFTER_ROLLBACKS ->
           advice
-              .addHandler()
+              .addHandler(each.hasRecoverer())
               .withMessage(
                   "Transactional container drops a record after 10 rollbacks: it has no after-rollback processor.")
               .withWhy(
@@ -193,10 +220,12 @@ final class TransactionalDefaults {
               .withWhy(
                   "After a transaction timeout, it logs the error and goes on without seeking back, so the records are lost.");
       case LEAVES_RECOVERED_OFFSET ->
-          Explanation.of(
-              "The offset of a recovered record is not committed: commitRecovered is false.",
-              "After a restart or rebalance before the next commit, the record is retried and dead-lettered again.",
-              advice.commitRecovered());
+          advice
+              .commitRecovered()
+              .withMessage(
+                  "The offset of a recovered record is not committed: commitRecovered is false.")
+              .withWhy(
+                  "After a restart or rebalance before the next commit, the record is retried and dead-lettered again.");
     };
   }
 }
