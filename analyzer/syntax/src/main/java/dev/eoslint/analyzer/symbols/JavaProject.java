@@ -1,6 +1,8 @@
 package dev.eoslint.analyzer.symbols;
 
+import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.JavaFile;
+import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.source.Derivation;
 import dev.eoslint.analyzer.source.FileKind;
@@ -128,6 +130,19 @@ public final class JavaProject {
   /** Returns the project type with this canonical name; of several, the first in path order. */
   public Optional<TypeSymbol> type(String qualifiedName) {
     return type(new Reference(qualifiedName, ""));
+  }
+
+  /**
+   * Returns the expressions of some files, but for the methods that cannot hold {@code identifier}.
+   */
+  Stream<TypedExpression> codeMentioning(String identifier, List<SourceFile> files) {
+    return files.stream()
+        .flatMap(file -> typesIn(file).stream())
+        .filter(type -> type.outer().isEmpty())
+        .flatMap(
+            type ->
+                TreeWalk.findMentioning(identifier, Expression.class, type.declaration())
+                    .map(code -> new TypedExpression(code, type)));
   }
 
   /**

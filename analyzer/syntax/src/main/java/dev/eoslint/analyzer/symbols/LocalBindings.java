@@ -211,7 +211,9 @@ final class LocalBindings {
 
   private void expression(Expression code) {
     if (code instanceof Expression.Name name) {
-      names.put(name, lookUp(name.identifier()));
+      Optional<LocalSymbol> local = lookUp(name.identifier());
+      names.put(name, local);
+      local.ifPresent(known -> known.mentions.add(name));
     } else if (code instanceof Expression.InstanceOf
         || (code instanceof Expression.Binary both && isLogical(both))) {
       Matches unused = condition(code);

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.ir.Variable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +17,7 @@ public final class LocalSymbol implements VariableSymbol {
   private final @Nullable MethodSymbol parameterOf;
   private final @Nullable Expression iterable;
   final List<TypedExpression> writes = new ArrayList<>();
+  final List<Expression> mentions = new ArrayList<>();
 
   LocalSymbol(
       TypeSymbol owner,
@@ -36,6 +38,11 @@ public final class LocalSymbol implements VariableSymbol {
   @Override
   public Variable declaration() {
     return declaration;
+  }
+
+  /** Returns the names that mean it, in the order of the source. */
+  public Stream<Expression> uses() {
+    return mentions.stream();
   }
 
   /** Returns the method or constructor whose parameter it is. */

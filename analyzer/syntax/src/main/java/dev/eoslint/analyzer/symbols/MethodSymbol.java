@@ -4,6 +4,8 @@ import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.TreeWalk;
+import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.source.SourceFile;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -49,6 +51,33 @@ public record MethodSymbol(TypeSymbol owner, Method declaration) {
   /** Returns its parameters, and the variables that its body declares at any depth. */
   public List<LocalSymbol> locals() {
     return owner.project().resolver().localsOf(this);
+  }
+
+  /** Returns the names in its body that mean one of its parameters. */
+  public Stream<Expression> usesOf(Variable parameter) {
+    return locals().stream()
+        .filter(local -> local.declaration().equals(parameter))
+        .flatMap(LocalSymbol::uses);
+  }
+
+  /** Returns whether its body has a call of {@code callee}, by {@link TypedExpression#mayCall}. */
+  public boolean mayCall(MethodSymbol callee) {
+    return declaration.mayMention(callee.nameInCalls())
+        && partsOf(Expression.class).anyMatch(code -> code.mayCall(callee));
+  }
+
+  /** Returns the calls, creations and method references in some files that may run it. */
+  public Stream<TypedExpression> callsIn(List<SourceFile> files) {
+    return owner.project().codeMentioning(nameInCalls(), files).filter(code -> code.mayCall(this));
+  }
+
+  /** Returns the same for its own file, and for those that may use its class. */
+  public Stream<TypedExpression> calls() {
+    return callsIn(owner.filesThatMayUse(nameInCalls(), declaration.modifiers()));
+  }
+
+  private String nameInCalls() {
+    return declaration.isConstructor() ? owner.declaration().name() : declaration.name();
   }
 
   /** Returns the expressions of one form in its body. */

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.ir.JavaFile;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
+import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -81,8 +82,7 @@ final class Resolver {
       return new Resolution<>(
           typeOf(code.part(reference.scope())).stream()
               .flatMap(type -> type.symbol().stream())
-              .flatMap(type -> type.lineage().stream())
-              .flatMap(type -> type.declaredMethods(each -> each.name().equals(reference.name())))
+              .flatMap(type -> code.calleesOn(type).stream())
               .toList(),
           false);
     }
@@ -113,21 +113,15 @@ final class Resolver {
                             code ->
                                 new TypedExpression(
                                     code, owner.project().topLevel(owner.file(), type))));
-    Stream<TypedExpression> far =
+    List<SourceFile> others =
         confined || injected
-            ? Stream.empty()
-            : owner
-                .possibleUsersOf(declared.name())
-                .filter(user -> !user.owner().file().path().equals(owner.file().path()))
-                .flatMap(user -> user.partsOf(Expression.class));
+            ? List.of()
+            : owner.filesThatMayUse(declared.name(), declared.modifiers()).stream()
+                .filter(file -> !file.path().equals(owner.file().path()))
+                .toList();
     return new Resolution<>(
-        Stream.concat(near, far)
-            .filter(
-                code ->
-                    code.expression()
-                        .assigned()
-                        .filter(target -> code.part(target).mayName(field))
-                        .isPresent())
+        Stream.concat(near, owner.project().codeMentioning(declared.name(), others))
+            .filter(code -> code.assigned().filter(target -> target.mayName(field)).isPresent())
             .toList(),
         confined && !injected);
   }

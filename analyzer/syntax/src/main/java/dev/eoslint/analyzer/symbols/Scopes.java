@@ -18,7 +18,15 @@ final class Scopes {
   private final IdentityHashMap<Object, LocalBindings> byMember = new IdentityHashMap<>();
 
   Optional<LocalSymbol> symbolOf(Expression.Name name, TypeSymbol in) {
-    return around(name.site(), in).stream()
+    // Some readers follow a class into the methods that it inherits.
+    TypeSymbol holder =
+        in.declaration().site().contains(name.site())
+            ? in
+            : in.lineage().stream()
+                .filter(type -> type.declaration().site().contains(name.site()))
+                .findFirst()
+                .orElse(in);
+    return around(name.site(), holder).stream()
         .filter(member -> member.has(name))
         .findFirst()
         .flatMap(member -> member.symbolOf(name));

@@ -14,6 +14,18 @@ public final class StepBack {
   private StepBack() {}
 
   /**
+   * Returns the values of the variable that an expression names as {@code name} or {@code
+   * this.name}.
+   */
+  public static List<TypedExpression> toValues(TypedExpression name) {
+    return name.expression()
+        .variableName()
+        .flatMap(any -> name.variable())
+        .map(StepBack::toValues)
+        .orElse(List.of());
+  }
+
+  /**
    * Returns the initial and the assigned values of a variable. A change such as {@code id += host}
    * stands for itself.
    */
@@ -45,29 +57,9 @@ public final class StepBack {
   /** Returns what all callers in the project pass for a parameter. */
   public static List<TypedExpression> toArguments(LocalSymbol parameter) {
     return parameter.parameterOf().stream()
-        .flatMap(StepBack::callsOf)
+        .flatMap(method -> method.calls().filter(call -> call.callees().found().contains(method)))
         .flatMap(call -> toArgument(parameter, call).stream())
         .toList();
-  }
-
-  private static Stream<TypedExpression> callsOf(MethodSymbol method) {
-    TypeSymbol owner = method.owner();
-    boolean creates = method.declaration().isConstructor();
-    String name = creates ? owner.declaration().name() : method.declaration().name();
-    return Stream.concat(Stream.of(owner), owner.possibleUsersOf(name).map(MethodSymbol::owner))
-        .distinct()
-        .flatMap(
-            user ->
-                TreeWalk.findMentioning(name, Expression.class, user.declaration())
-                    .map(code -> new TypedExpression(code, user)))
-        .filter(
-            use ->
-                use.expression() instanceof Expression.Call call
-                    ? call.name().equals(name)
-                    : creates
-                        && use.expression() instanceof Expression.Creation made
-                        && made.type().simpleName().equals(name))
-        .filter(use -> use.callees().found().contains(method));
   }
 
   /** Returns the values of the {@code return} statements in a method. */

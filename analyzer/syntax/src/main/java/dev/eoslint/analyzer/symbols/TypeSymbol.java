@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.ir.TypeName;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.source.SourceFile;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -276,10 +277,6 @@ public final class TypeSymbol {
   /** A field and the type that declares it. */
   public record FieldSymbol(TypeSymbol owner, Variable declaration) implements VariableSymbol {
 
-    public JavaType type() {
-      return owner.resolve(declaration.type());
-    }
-
     /** Symbols of the same declaration are equal; its whole tree need not be compared for that. */
     @SuppressWarnings("ReferenceEquality") // identity is the point, see above
     @Override
@@ -390,14 +387,29 @@ public final class TypeSymbol {
 
   /** Returns the methods that may use its member {@code name}, without parsing any body. */
   public Stream<MethodSymbol> possibleUsersOf(String name) {
-    return lineage().stream()
-        .map(it -> project.filesReferringTo(it, project.sources().perhapsContaining(List.of(name))))
-        .flatMap(List::stream)
-        .distinct()
-        .filter(source -> !source.test())
+    return filesMentioning(name)
         .flatMap(source -> project.typesIn(source).stream())
         .flatMap(TypeSymbol::declaredMethods)
         .filter(user -> user.declaration().mayMention(name));
+  }
+
+  /** Returns its own file, and unless the member is private, the others that may use it. */
+  List<SourceFile> filesThatMayUse(String member, Set<String> modifiers) {
+    return Stream.concat(
+            project.sources().file(file.path()).stream(),
+            modifiers.contains("private") ? Stream.empty() : filesMentioning(member))
+        .distinct()
+        .toList();
+  }
+
+  private Stream<SourceFile> filesMentioning(String member) {
+    return lineage().stream()
+        .map(
+            it ->
+                project.filesReferringTo(it, project.sources().perhapsContaining(List.of(member))))
+        .flatMap(List::stream)
+        .distinct()
+        .filter(source -> !source.test());
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.symbols;
 
 import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
 import java.util.List;
@@ -24,11 +25,19 @@ public record TypedExpression(Expression expression, TypeSymbol in) {
     return expression.arguments().stream().map(this::part);
   }
 
-  /** Returns what a call is made on. */
+  /** Returns what a call or method reference is made on. */
   public Optional<TypedExpression> receiver() {
+    if (expression instanceof Expression.MethodReference reference) {
+      return Optional.of(part(reference.scope()));
+    }
     return expression instanceof Expression.Call call
         ? call.scope().map(this::part)
         : Optional.empty();
+  }
+
+  /** Returns what it assigns, increments or decrements. */
+  public Optional<TypedExpression> assigned() {
+    return expression.assigned().map(this::part);
   }
 
   /** Returns the variable that it names. */
@@ -53,6 +62,11 @@ public record TypedExpression(Expression expression, TypeSymbol in) {
   /** Returns the field that it names as {@code name} or {@code this.name}. */
   public Optional<FieldSymbol> ownField() {
     return expression.variableName().flatMap(any -> field());
+  }
+
+  /** Returns whether it names a parameter of a method or constructor. */
+  public boolean isParameter() {
+    return local().flatMap(LocalSymbol::parameterOf).isPresent();
   }
 
   /** Returns whether it names the variable with this declaration. */
@@ -91,6 +105,53 @@ public record TypedExpression(Expression expression, TypeSymbol in) {
                     scope -> scope instanceof Expression.This || scope instanceof Expression.Super)
         ? callees().stream().filter(method -> in.lineage().contains(method.owner())).toList()
         : List.of();
+  }
+
+  /**
+   * Returns the methods that a call or method reference finds in an object of a known class,
+   * nearest first. It does not choose between overloads that take as many arguments.
+   */
+  public List<MethodSymbol> calleesOn(TypeSymbol type) {
+    if (expression instanceof Expression.Call call) {
+      return type.methods(call.name(), call.arguments().size());
+    }
+    return type.lineage().stream().flatMap(each -> each.declaredMethods(this::fits)).toList();
+  }
+
+  /**
+   * Returns whether it is a call, creation or method reference that may run {@code method}, also as
+   * an override. One on a receiver of unknown type only has to fit the name and number of
+   * parameters.
+   */
+  public boolean mayCall(MethodSymbol method) {
+    if (!fits(method.declaration())) {
+      return false;
+    }
+    TypeSymbol owner = method.owner();
+    if (expression instanceof Expression.Creation made) {
+      return made.type().simpleName().equals(owner.declaration().name())
+          && callees().found().contains(method);
+    }
+    Optional<Resolution<JavaType>> receiver = receiver().map(TypedExpression::types);
+    if (receiver.filter(type -> !type.complete() || type.found().get(0).isVariable()).isPresent()) {
+      return true;
+    }
+    List<MethodSymbol> callees = callees().found();
+    JavaType asked = receiver.flatMap(Resolution::first).orElseGet(() -> JavaType.of(in));
+    return callees.contains(method)
+        || (callees.stream().noneMatch(overload -> overload.owner().equals(owner))
+            && !method.declaration().isStatic()
+            && (owner.superTypeNames().contains(asked.name())
+                || asked.symbol().filter(owner.lineage()::contains).isPresent()));
+  }
+
+  private boolean fits(Method method) {
+    if (expression instanceof Expression.Call call) {
+      return call.name().equals(method.name()) && method.accepts(call.arguments().size());
+    }
+    return expression instanceof Expression.MethodReference reference
+        ? reference.name().equals(method.name())
+        : expression instanceof Expression.Creation && method.isConstructor();
   }
 
   /** Returns the nearest method that a call may mean. */

@@ -11,6 +11,11 @@ public sealed interface VariableSymbol permits LocalSymbol, TypeSymbol.FieldSymb
 
   Variable declaration();
 
+  /** Returns its type as it is declared. */
+  default JavaType type() {
+    return owner().resolve(declaration().type());
+  }
+
   /** Returns the initial value in its declaration. */
   default Optional<TypedExpression> initializer() {
     return declaration().initialiser().map(value -> new TypedExpression(value, owner()));
