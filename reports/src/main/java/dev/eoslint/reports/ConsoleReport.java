@@ -232,7 +232,7 @@ public final class ConsoleReport implements Report {
         rest.write(
             palette.strong("To fix:")
                 + "\n"
-                + String.join("\n", causes.lines(this::line))
+                + String.join("\n", causes.lines(cause -> line(cause, causes.places(cause))))
                 + "\n\n");
       }
     }
@@ -314,11 +314,11 @@ public final class ConsoleReport implements Report {
               finding.rule());
     }
 
-    private String line(FindingGroup cause) {
+    private String line(FindingGroup cause, ShortPlaces places) {
       return Printable.oneLine(
           "  - %s: %s%s"
               .formatted(
-                  cause.shortPlaces().withFile(cause.site()),
+                  places.withFile(cause.site()),
                   cause.message(),
                   cause.countOfPlaces().map(" (%s)"::formatted).orElse("")));
     }

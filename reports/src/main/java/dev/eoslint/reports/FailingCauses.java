@@ -21,6 +21,11 @@ record FailingCauses(List<FindingGroup> groups) {
                 .toList()));
   }
 
+  /** Returns how to name the place of a cause, so that it differs from those of the others. */
+  ShortPlaces places(FindingGroup cause) {
+    return new ShortPlaces(cause.site(), groups.stream().map(FindingGroup::site).toList());
+  }
+
   /** Returns a line for each of the first causes, and one that counts any others. */
   List<String> lines(Function<FindingGroup, String> line) {
     List<String> lines = new ArrayList<>(groups.stream().limit(MOST_NAMED).map(line).toList());

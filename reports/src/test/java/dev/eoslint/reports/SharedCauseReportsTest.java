@@ -177,6 +177,24 @@ final class SharedCauseReportsTest {
         .contains(CODE.indent(4));
   }
 
+  @Test
+  void causesInFilesOfOneNameHaveTheirPaths() {
+    for (String module : List.of("north", "south")) {
+      result.finding(
+          new Finding(
+              "a-rule",
+              Severity.WARNING,
+              Confidence.HIGH,
+              "It is wrong.",
+              Site.startOf(module + "/Relay.java"),
+              List.of(),
+              List.of()));
+    }
+
+    assertThat(frames()).contains("It is wrong.");
+    assertThat(closing.toString(UTF_8)).contains("- north/Relay.java:1:", "- south/Relay.java:1:");
+  }
+
   private void addWrites(Severity severity) {
     IntStream.rangeClosed(2, 7)
         .forEach(line -> add(line, "a-rule", severity, "Skip known ids.", CODE));

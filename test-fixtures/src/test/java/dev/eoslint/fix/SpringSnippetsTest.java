@@ -274,8 +274,8 @@ final class SpringSnippetsTest {
     project.replace("build.gradle", "3.3.10", "2.8.11");
 
     assertThat(codeOf(SKIPPED))
-        .contains("DefaultAfterRollbackProcessor")
-        .doesNotContain("consumer", "true");
+        .contains("DefaultAfterRollbackProcessor", ".DLT")
+        .doesNotContain("consumer,", "true");
   }
 
   @Test

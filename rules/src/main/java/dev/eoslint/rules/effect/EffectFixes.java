@@ -112,7 +112,7 @@ public record EffectFixes(KafkaApplication application, boolean commitsOffsets) 
       case MAIL, NOTIFICATION, PROCESS ->
           Advice.of(
               flaw == IdempotencyEvidence.Kind.LATE_MARK
-                  ? "Pass an idempotency key if the receiver takes one, since no check can rule out a crash right after the call."
+                  ? "No check can rule out a crash right after the call. Pass an idempotency key if the receiver takes one, or else accept the risk by suppressing this finding."
                   : "Make this the last call before the record is stored as processed, so that only a crash in between repeats it.");
       default -> of(effect);
     };

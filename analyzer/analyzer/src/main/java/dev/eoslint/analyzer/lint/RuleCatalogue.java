@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.lint;
 
 import dev.eoslint.analyzer.lint.account.MainCheckAccount;
+import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.rule.RuleDescription;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The rules that a run can choose from, in the order of their names. */
 public final class RuleCatalogue {
@@ -100,6 +102,11 @@ public final class RuleCatalogue {
    * that was probably meant.
    */
   public String unknown(String name) {
+    if (Stream.of(CoverageGap.Kind.values())
+        .anyMatch(kind -> kind.name().equalsIgnoreCase(name.replace('-', '_')))) {
+      return "There is no rule '%s'. It is a kind of coverage gap, which tells what was not checked and needs no suppression."
+          .formatted(name);
+    }
     List<String> known = new ArrayList<>(names());
     groups.forEach(group -> known.add(group.name()));
     return "There is no rule '%s'.%s".formatted(name, NearestName.question(name, known));

@@ -192,6 +192,13 @@ final class SettingsFileTest {
   }
 
   @Test
+  void tellsAKindOfGapFromARule() {
+    assertComplaint(
+        "rules:\n  unseen-code: off\n",
+        "eoslint.yml:2:3: There is no rule 'unseen-code'. It is a kind of coverage gap, which tells what was not checked and needs no suppression.");
+  }
+
+  @Test
   void pointsAtAnUnknownRuleWithABlock() {
     assertComplaint(
         "rules:\n  frist-rule:\n    severity: info\n",

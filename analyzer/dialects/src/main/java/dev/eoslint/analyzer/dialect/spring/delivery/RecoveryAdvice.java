@@ -21,6 +21,7 @@ record RecoveryAdvice(
   /** Since this release, a processor gives its recoverer the consumer for every exception. */
   private static final KafkaVersion RECOVERER_GETS_CONSUMER = new KafkaVersion(2, 9, 0);
 
+  private static final KafkaVersion LOWER_CASE_SUFFIX = new KafkaVersion(3, 3, 0);
   private static final String COMMITS = ", so the container's transaction commits.";
 
   /**
@@ -49,14 +50,12 @@ record RecoveryAdvice(
       "new DefaultAfterRollbackProcessor<>(recoverer, new FixedBackOff(5_000, 12))";
   private static final String PROCESSOR_BEAN =
       """
-      @Bean
-      AfterRollbackProcessor<Object, Object> afterRollback(KafkaTemplate<?, ?> kafka) {
+      @Bean AfterRollbackProcessor<Object, Object> afterRollback(KafkaTemplate<?, ?> kafka) {
       %s  return %s;
       }""";
   private static final String HANDLER_BEAN =
       """
-      @Bean
-      DefaultErrorHandler errorHandler(KafkaTemplate<?, ?> kafka) {
+      @Bean DefaultErrorHandler errorHandler(KafkaTemplate<?, ?> kafka) {
         return new DefaultErrorHandler(
             new DeadLetterPublishingRecoverer(kafka), new FixedBackOff(5_000, 12));
       }""";
@@ -151,12 +150,21 @@ record RecoveryAdvice(
             .formatted(action, handlerName());
     if (transactional) {
       return Explanation.ofFix(fix + caveat)
-          .withCode(processorCode(hasRecoverer ? OWN_RECOVERER : NEW_RECOVERER));
+          .withCode(
+              hasRecoverer ? processorCode(OWN_RECOVERER) : needs() + processorCode(NEW_RECOVERER));
     }
     return isBefore(DEFAULT_ERROR_HANDLER)
         ? Explanation.ofFix("Upgrade Spring Kafka to 2.8 or later. " + fix)
         : Explanation.ofFix(fix + caveat)
-            .withCode(configuredByBoot ? HANDLER_BEAN : HANDLER_ON_FACTORY);
+            .withCode(needs() + (configuredByBoot ? HANDLER_BEAN : HANDLER_ON_FACTORY));
+  }
+
+  /**
+   * Returns the comment on what a new recoverer needs, since it fails without a word at startup.
+   */
+  private String needs() {
+    return "// Needs: a topic named as the input plus \"%s\", and serializers for the consumed types\n"
+        .formatted(isBefore(LOWER_CASE_SUFFIX) ? ".DLT" : "-dlt");
   }
 
   private String processorCode(String deadLetters) {
