@@ -226,7 +226,7 @@ final class Resolver {
     }
     return variable
         .first()
-        .map(known -> known.owner().resolve(known.declaration().type()))
+        .map(VariableSymbol::type)
         .map(type -> Resolution.of(Optional.of(type), variable.complete()))
         .orElseGet(() -> namedType(code));
   }

@@ -95,12 +95,13 @@ public record TypedExpression(Expression expression, TypeSymbol in) {
   }
 
   /**
-   * Returns the methods of {@link #in} and its super types that a call on {@code this}, on {@code
-   * super} or without a receiver may mean.
+   * Returns the methods of {@link #in} and its super types that a call or method reference on
+   * {@code this}, on {@code super} or without a receiver may mean.
    */
   public List<MethodSymbol> ownCallees() {
-    return expression instanceof Expression.Call call
-            && call.scope().stream()
+    return (expression instanceof Expression.Call
+                || expression instanceof Expression.MethodReference)
+            && receiver().map(TypedExpression::expression).stream()
                 .allMatch(
                     scope -> scope instanceof Expression.This || scope instanceof Expression.Super)
         ? callees().stream().filter(method -> in.lineage().contains(method.owner())).toList()

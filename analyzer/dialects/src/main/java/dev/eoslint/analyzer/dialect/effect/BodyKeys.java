@@ -65,30 +65,26 @@ record BodyKeys(EffectReporter reporter) implements CallObserver, FlowTracker {
     if (field.isEmpty()) {
       return result;
     }
-    State state = call.state();
     BodyKey key = new BodyKey(field.get(), call.lastArgument().orElseThrow());
     // The heap does not hold such an object, so a setter can only change its variable.
     Syntax.receiverAt(call.site(), call.frame())
         .map(BodyKeys::startOf)
-        .flatMap(Expression::simpleName)
-        .ifPresent(
-            name ->
-                state
-                    .variable(name)
-                    .ifPresent(
-                        body -> {
-                          if (isParameter(name, call)) {
-                            key.setIn(body, state);
-                          }
-                          state.assign(name, key.on(body, call.site(), state));
-                        }));
-    return key.on(result, call.site(), state);
+        .ifPresent(holder -> setIn(holder, key, call));
+    return key.on(result, call.site(), call.state());
   }
 
-  private static boolean isParameter(String name, Invocation call) {
-    return Syntax.methodAround(call.site(), call.frame()).stream()
-        .flatMap(method -> method.declaration().parameters().stream())
-        .anyMatch(parameter -> parameter.name().equals(name));
+  private static void setIn(Expression holder, BodyKey key, Invocation call) {
+    State state = call.state();
+    String name = holder.simpleName().orElse("");
+    state
+        .variable(name)
+        .ifPresent(
+            body -> {
+              if (Syntax.typed(holder, call.frame()).isParameter()) {
+                key.setIn(body, state);
+              }
+              state.assign(name, key.on(body, call.site(), state));
+            });
   }
 
   /** The answer to a request does not carry its key into the next one. */

@@ -5,12 +5,10 @@ import dev.eoslint.analyzer.dialect.effect.call.OperationName;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.Statement;
-import dev.eoslint.analyzer.ir.TreeWalk;
-import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.EffectKind;
 import java.util.Optional;
@@ -30,17 +28,9 @@ record UnknownClients(Catalogue catalogue, EffectReporter reporter) implements L
       return Optional.empty();
     }
     Optional<Expression.Call> maker =
-        invocation
-            .frame()
-            .method()
-            .flatMap(method -> method.declaration().body())
-            .flatMap(
-                body ->
-                    TreeWalk.find(Expression.Call.class, body)
-                        .filter(call -> call.site().equals(invocation.site()))
-                        .findFirst()
-                        .flatMap(Expression.Call::scope)
-                        .flatMap(request -> makerOf(request, body)));
+        Syntax.receiverAt(invocation.site(), invocation.frame())
+            .map(request -> Syntax.initialiserOf(request, invocation.frame()).orElse(request))
+            .flatMap(UnknownClients::makerInChain);
     if (maker.isEmpty() || IdempotencyNames.isKeyNamedIn(invocation.frame().entered())) {
       return Optional.empty();
     }
@@ -49,18 +39,6 @@ record UnknownClients(Catalogue catalogue, EffectReporter reporter) implements L
     reporter.happens(
         EffectKind.REMOTE_CALL, name, OperationName.of(name).describe(invocation), invocation);
     return Optional.of(invocation.derivedResult());
-  }
-
-  private static Optional<Expression.Call> makerOf(Expression request, Statement body) {
-    return makerInChain(request)
-        .or(
-            () ->
-                TreeWalk.find(Variable.class, body)
-                    .filter(variable -> request.isName(variable.name()))
-                    .flatMap(
-                        variable ->
-                            variable.initialiser().flatMap(UnknownClients::makerInChain).stream())
-                    .findFirst());
   }
 
   private static Optional<Expression.Call> makerInChain(Expression chain) {

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
+import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.ProducerCall;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -55,7 +56,7 @@ record ProducerSyntax(TypeSymbol type) {
         || new TypedExpression(call, type).callee().isPresent()) {
       return Optional.empty();
     }
-    String operations = callback.parameters().get(0).name();
+    Variable operations = callback.parameters().get(0);
     return Optional.of(callback.body())
         .filter(
             body ->
@@ -67,7 +68,9 @@ record ProducerSyntax(TypeSymbol type) {
                                 inner.name().equals(SEND)
                                     && inner
                                         .scope()
-                                        .filter(scope -> scope.isName(operations))
+                                        .filter(
+                                            scope ->
+                                                new TypedExpression(scope, type).names(operations))
                                         .isPresent()));
   }
 

@@ -44,7 +44,8 @@ record Span(
                             each ->
                                 each.scope()
                                     .filter(
-                                        scope -> scope.isName(callback.parameters().get(0).name()))
+                                        scope ->
+                                            method.part(scope).names(callback.parameters().get(0)))
                                     .isPresent()));
   }
 

@@ -11,11 +11,11 @@ import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeArguments;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Finds the handlers inside a method: functions that get records, and loops over records. */
 final class Functions {
@@ -145,25 +145,10 @@ final class Functions {
   }
 
   private Optional<JavaType> typeOf(Expression start) {
-    if (start instanceof Expression.Creation creation) {
-      return Optional.of(owner.resolve(creation.type()));
-    } else if (start instanceof Expression.Select field) {
-      return typeOfField(field.name());
-    } else if (start instanceof Expression.Name name) {
-      return Stream.concat(method.declaration().parameters().stream(), locals.stream())
-          .filter(variable -> variable.name().equals(name.identifier()))
-          .reduce((earlier, later) -> later)
-          .map(variable -> owner.resolve(variable.type()))
-          .or(() -> typeOfField(name.identifier()))
-          .or(() -> owner.resolveName(name.identifier()));
-    }
-    return Optional.empty();
-  }
-
-  private Optional<JavaType> typeOfField(String name) {
-    return owner
-        .fieldInScope(name)
-        .map(field -> TypeArguments.seenFrom(owner, field.owner(), field.type()));
+    TypedExpression code = method.part(start);
+    return code.field()
+        .map(field -> TypeArguments.seenFrom(owner, field.owner(), field.type()))
+        .or(code::type);
   }
 
   /** Returns a function that is given the records and runs the loop over them. */

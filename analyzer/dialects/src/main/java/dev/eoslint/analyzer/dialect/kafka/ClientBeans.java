@@ -20,13 +20,12 @@ import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Gives an injected producer or consumer the settings of the bean that it is.
@@ -101,24 +100,18 @@ final class ClientBeans implements FrameworkModel {
   }
 
   /**
-   * The scope of a bean that is out of view is unknown. But code that drops the client after a
-   * call, as in {@code producers.getObject().beginTransaction()}, relies on getting it again.
+   * Returns whether code drops the client after a call, as in {@code
+   * producers.getObject().beginTransaction()}. It then relies on getting it again, whatever the
+   * scope of a bean out of view.
    */
   private static boolean isUsedInPlace(Variable provider, TypeSymbol owner) {
-    Set<String> names =
-        Stream.concat(
-                Stream.of(provider),
-                owner.declaration().fields().stream()
-                    .filter(
-                        field ->
-                            owner.resolve(field.type()).equals(owner.resolve(provider.type()))))
-            .map(Variable::name)
-            .collect(Collectors.toSet());
     return TreeWalk.find(Expression.Call.class, owner.declaration())
-        .flatMap(use -> use.scope().stream())
         .flatMap(
-            client -> client instanceof Expression.Call get ? get.scope().stream() : Stream.empty())
-        .anyMatch(holder -> holder.variableName().filter(names::contains).isPresent());
+            use ->
+                new TypedExpression(use, owner)
+                    .receiver().flatMap(TypedExpression::receiver).stream())
+        .flatMap(holder -> holder.variable().stream())
+        .anyMatch(holder -> holder.type().equals(owner.resolve(provider.type())));
   }
 
   private List<MethodSymbol> findMakers(Set<String> types) {

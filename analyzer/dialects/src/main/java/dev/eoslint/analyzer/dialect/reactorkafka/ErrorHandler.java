@@ -12,6 +12,7 @@ import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.List;
 import java.util.Optional;
 
@@ -80,7 +81,7 @@ record ErrorHandler(String operator, ChainWork chain, Site function, Kind kind) 
       return call.arguments().get(0) instanceof Expression.Name name
           && Character.isLowerCase(name.identifier().charAt(0))
           && lambda.parameters().stream()
-              .noneMatch(parameter -> parameter.name().equals(name.identifier()));
+              .noneMatch(parameter -> new TypedExpression(name, owner).names(parameter));
     }
     return call.name().equals("empty")
         || InertCode.is(new Statement.ExpressionStatement(call.site(), call), owner);

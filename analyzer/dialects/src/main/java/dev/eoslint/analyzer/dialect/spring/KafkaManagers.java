@@ -8,13 +8,14 @@ import dev.eoslint.analyzer.dialect.spring.boot.BootSettings;
 import dev.eoslint.analyzer.engine.query.CalledNames;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.DeliveryHazard.UnnamedManager;
 import dev.eoslint.analyzer.source.Deferred;
 import dev.eoslint.analyzer.symbols.JavaProject;
+import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -194,7 +195,7 @@ final class KafkaManagers {
             .filter(name -> name.endsWith("TransactionManager"))
             .toList();
     if (types.stream().anyMatch(type -> type.contains("Chained"))) {
-      return chainIn(bean.method().declaration());
+      return chainIn(bean.method());
     }
     return types.stream().anyMatch(type -> type.contains("Kafka"))
         ? Manager.KAFKA
@@ -202,9 +203,9 @@ final class KafkaManagers {
   }
 
   /** Knows a chain of two managers, of which one is Kafka's. */
-  private static Manager chainIn(Method method) {
+  private static Manager chainIn(MethodSymbol method) {
     List<Boolean> kafka =
-        TreeWalk.find(Expression.Creation.class, method)
+        TreeWalk.find(Expression.Creation.class, method.declaration())
             .filter(creation -> creation.type().simpleName().contains("Chained"))
             .flatMap(creation -> creation.arguments().stream())
             .map(argument -> isKafkaManager(argument, method))
@@ -215,16 +216,11 @@ final class KafkaManagers {
     return kafka.equals(List.of(false, true)) ? Manager.DATABASE_AROUND_KAFKA : Manager.UNKNOWN;
   }
 
-  private static boolean isKafkaManager(Expression argument, Method method) {
+  private static boolean isKafkaManager(Expression argument, MethodSymbol method) {
     String name = "";
     if (argument instanceof Expression.Name variable) {
       name =
-          method.parameters().stream()
-                  .filter(each -> each.name().equals(variable.identifier()))
-                  .map(each -> each.type().simpleName())
-                  .findFirst()
-                  .orElse("")
-              + variable.identifier();
+          method.part(variable).type().map(JavaType::simpleName).orElse("") + variable.identifier();
     } else if (argument instanceof Expression.Call call) {
       name = call.name();
     } else if (argument instanceof Expression.Creation creation) {

@@ -250,8 +250,8 @@ final class LoopRun {
   }
 
   private void leaveByCondition(State state) {
-    round.frame().method().flatMap(method -> method.declaration().body()).stream()
-        .flatMap(body -> ExitFlags.of(loop, body).stream())
+    round.frame().method().stream()
+        .flatMap(method -> ExitFlags.of(loop, method).stream())
         .filter(assignment -> assignment.target().simpleName().flatMap(state::variable).isPresent())
         .forEach(assignment -> interpreter.evaluate(assignment, round.with(state)));
     leaving.add(state);

@@ -11,6 +11,9 @@ import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -153,7 +156,8 @@ final class CollectionFactories {
    * private field.
    */
   private static boolean isOnlyAsked(Invocation creation) {
-    TypeDeclaration owner = creation.frame().type().declaration();
+    TypeSymbol type = creation.frame().type();
+    TypeDeclaration owner = type.declaration();
     Set<Site> asked =
         TreeWalk.find(Expression.Call.class, owner)
             .filter(call -> call.name().equals("contains"))
@@ -172,7 +176,10 @@ final class CollectionFactories {
             .anyMatch(
                 field ->
                     TreeWalk.find(Expression.class, owner)
-                        .filter(use -> use.lastName().equals(Optional.of(field.name())))
+                        .filter(
+                            use ->
+                                new TypedExpression(use, type)
+                                    .mayName(new FieldSymbol(type, field)))
                         .allMatch(use -> asked.contains(use.site())));
   }
 }

@@ -17,6 +17,7 @@ import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.UnseenInput;
 import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -127,7 +128,7 @@ final class MapCollectors {
                     closure.code() instanceof Expression.Lambda lambda
                         && lambda.body() instanceof Statement.ExpressionStatement body
                         && lambda.parameters().stream()
-                            .anyMatch(only -> body.expression().isName(only.name())))
+                            .anyMatch(new TypedExpression(body.expression(), closure.in())::names))
             .isPresent();
   }
 

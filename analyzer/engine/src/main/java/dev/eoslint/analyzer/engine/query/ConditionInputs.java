@@ -66,6 +66,7 @@ public final class ConditionInputs {
   private void visit(Expression code, TypeSymbol in) {
     if (code.variableName().isPresent()) {
       TypedExpression name = new TypedExpression(code, in);
+      name.local().flatMap(any -> code.variableName()).ifPresent(variables::add);
       name.local().ifPresentOrElse(this::visitLocal, () -> visitName(name));
     } else if (code instanceof Expression.Call call && TAKING.contains(call.name())) {
       call.scope().flatMap(Expression::variableName).ifPresent(variables::add);
@@ -121,8 +122,8 @@ public final class ConditionInputs {
   private void visitLocal(LocalSymbol symbol) {
     Variable local = symbol.declaration();
     TypeSymbol in = symbol.owner();
-    variables.add(local.name());
-    external &= !isCode(in.resolve(local.type()));
+
+    external &= !isCode(symbol.type());
     Optional<MethodSymbol> method = Syntax.declaredAround(local.site(), in);
     if (method.isEmpty()) {
       external = false;
@@ -136,7 +137,7 @@ public final class ConditionInputs {
       assignments.forEach(assignment -> visitValue(assignment.expression(), in));
       local.initialiser().ifPresent(value -> visitValue(value, in));
       if (symbol.index() >= 0) {
-        visitArgument(method.get().declaration(), symbol.index());
+        visitArgument(method.get(), symbol.index());
       }
     }
   }
@@ -162,14 +163,14 @@ public final class ConditionInputs {
   }
 
   /** The parameters of an entry point come from outside. */
-  private void visitArgument(Method callee, int index) {
+  private void visitArgument(MethodSymbol callee, int index) {
     for (CallStep step : frame.path()) {
       Syntax.methodAround(step.site(), frame)
           .ifPresent(
               caller ->
                   CallStack.partsOf(caller, Expression.Call.class)
                       .filter(call -> call.site().equals(step.site()))
-                      .filter(call -> call.name().equals(callee.name()))
+                      .filter(call -> caller.part(call).mayCall(callee))
                       .flatMap(call -> call.arguments().stream().skip(index).limit(1))
                       .forEach(argument -> visitValue(argument, caller.owner())));
     }

@@ -4,6 +4,8 @@ import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
+import dev.eoslint.analyzer.symbols.VariableSymbol;
 import java.util.Optional;
 import java.util.Set;
 
@@ -37,8 +39,11 @@ final class CountThresholds {
   }
 
   private static boolean isCount(Expression side, TypeSymbol type) {
-    if (side instanceof Expression.Name name) {
-      return isCounter(name.identifier(), type);
+    if (side instanceof Expression.Name) {
+      return new TypedExpression(side, type)
+          .variable()
+          .filter(it -> isCounter(it, type))
+          .isPresent();
     } else if (side instanceof Expression.Call call) {
       return call.name().equals("size") && call.arguments().isEmpty();
     }
@@ -48,11 +53,12 @@ final class CountThresholds {
   }
 
   /** A loop over elements counts them; a number that each round of a poll raises is a time. */
-  private static boolean isCounter(String name, TypeSymbol type) {
+  private static boolean isCounter(VariableSymbol variable, TypeSymbol type) {
     return TreeWalk.find(Statement.Loop.class, type.declaration())
         .filter(loop -> loop.element().isPresent())
         .flatMap(loop -> TreeWalk.find(Expression.Unary.class, loop.body()))
         .filter(unary -> unary.operator().contains("++"))
-        .anyMatch(unary -> unary.operand().isName(name));
+        .anyMatch(
+            unary -> new TypedExpression(unary.operand(), type).names(variable.declaration()));
   }
 }

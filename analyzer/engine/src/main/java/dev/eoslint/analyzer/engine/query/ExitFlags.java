@@ -3,8 +3,9 @@ package dev.eoslint.analyzer.engine.query;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Expression.Assignment;
 import dev.eoslint.analyzer.ir.Statement;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.symbols.LocalSymbol;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -18,12 +19,8 @@ public final class ExitFlags {
 
   private ExitFlags() {}
 
-  /**
-   * Returns the assignments that hold whenever the flag that {@code loop} tests ends it.
-   *
-   * @param body the body of the method around the loop
-   */
-  public static List<Assignment> of(Statement.Loop loop, Statement body) {
+  /** Returns the assignments that hold whenever the flag that {@code loop} tests ends it. */
+  public static List<Assignment> of(Statement.Loop loop, MethodSymbol method) {
     Optional<Expression> negated =
         loop.condition()
             .flatMap(
@@ -31,64 +28,54 @@ public final class ExitFlags {
                     test instanceof Expression.Unary not && not.operator().equals("!")
                         ? Optional.of(not.operand())
                         : Optional.empty());
-    Optional<String> flag =
+    boolean goesOn = negated.isEmpty();
+    LocalSymbol flag =
         negated
             .or(loop::condition)
-            .filter(Expression.Name.class::isInstance)
-            .flatMap(Expression::simpleName);
-    if (flag.isEmpty()) {
+            .flatMap(test -> method.part(test).local())
+            .filter(
+                local ->
+                    local
+                        .declaration()
+                        .initialiser()
+                        .filter(value -> is(value, goesOn))
+                        .isPresent())
+            .orElse(null);
+    if (flag == null) {
       return List.of();
     }
-    boolean goesOn = negated.isEmpty();
-    List<Statement.Block> blocks = TreeWalk.find(Statement.Block.class, body).toList();
-    List<String> neighbors =
+    List<Statement.Block> blocks = CallStack.partsOf(method, Statement.Block.class).toList();
+    List<Variable> neighbors =
         blocks.stream()
-            .filter(block -> block.site().contains(loop.site()))
             .map(ExitFlags::variablesOf)
-            .filter(
-                variables ->
-                    variables.stream()
-                        .anyMatch(
-                            variable ->
-                                variable.name().equals(flag.get())
-                                    && variable
-                                        .initialiser()
-                                        .filter(value -> is(value, goesOn))
-                                        .isPresent()))
-            .flatMap(variables -> variables.stream().map(Variable::name))
+            .filter(variables -> variables.contains(flag.declaration()))
+            .flatMap(List::stream)
             .toList();
-    List<Assignment> all = TreeWalk.find(Assignment.class, body).toList();
     List<Assignment> ending =
-        all.stream()
-            .filter(each -> each.target().simpleName().equals(flag) && !sets(each, goesOn))
-            .toList();
-    return all.stream()
+        assignmentsTo(flag).stream().filter(each -> !sets(each, goesOn)).toList();
+    return method.locals().stream()
         .filter(
-            each ->
-                each.target() instanceof Expression.Name name
-                    && neighbors.contains(name.identifier()))
-        .filter(each -> !ending.isEmpty() && !ending.contains(each) && isOnlyValue(each, all))
-        .filter(each -> ending.stream().allMatch(end -> accompanies(each, end, blocks)))
+            local ->
+                !ending.isEmpty() && !local.equals(flag) && neighbors.contains(local.declaration()))
+        .map(ExitFlags::assignmentsTo)
+        .filter(all -> all.stream().allMatch(each -> sets(each, sets(all.get(0), true))))
+        .filter(all -> ending.stream().allMatch(end -> isBeside(end, all, blocks)))
+        .flatMap(List::stream)
         .toList();
   }
 
-  private static boolean accompanies(Assignment one, Assignment end, List<Statement.Block> blocks) {
+  private static List<Assignment> assignmentsTo(LocalSymbol local) {
+    return local.assignments().stream()
+        .flatMap(
+            each -> each.expression() instanceof Assignment it ? Stream.of(it) : Stream.empty())
+        .toList();
+  }
+
+  private static boolean isBeside(
+      Assignment end, List<Assignment> others, List<Statement.Block> blocks) {
     return blocks.stream()
         .map(ExitFlags::assignmentsOf)
-        .filter(block -> block.contains(end))
-        .flatMap(List::stream)
-        .anyMatch(other -> haveOneTarget(one, other));
-  }
-
-  private static boolean isOnlyValue(Assignment one, List<Assignment> all) {
-    boolean value = sets(one, true);
-    return all.stream()
-        .filter(other -> haveOneTarget(one, other))
-        .allMatch(other -> sets(other, value));
-  }
-
-  private static boolean haveOneTarget(Assignment one, Assignment other) {
-    return one.target().simpleName().equals(other.target().simpleName());
+        .anyMatch(block -> block.contains(end) && others.stream().anyMatch(block::contains));
   }
 
   private static boolean sets(Assignment assignment, boolean value) {

@@ -6,7 +6,9 @@ import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.library.SystemClock;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.LocalSymbol;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.StepBack;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.ArrayList;
@@ -64,21 +66,33 @@ public final class OwnHelpers {
   }
 
   /** Returns the lambdas that {@code call} passes to {@code helper}, by their parameters. */
-  static Map<String, Expression.Lambda> functionsPassed(Expression.Call call, MethodSymbol helper) {
-    Map<String, Expression.Lambda> functions = new HashMap<>();
-    List<Variable> parameters = helper.declaration().parameters();
-    for (int index = 0; index < Math.min(parameters.size(), call.arguments().size()); index++) {
-      if (call.arguments().get(index) instanceof Expression.Lambda lambda) {
-        functions.put(parameters.get(index).name(), lambda);
+  static Map<LocalSymbol, Expression.Lambda> functionsPassed(
+      Expression.Call call, MethodSymbol helper) {
+    Map<LocalSymbol, Expression.Lambda> functions = new HashMap<>();
+    for (LocalSymbol parameter : helper.locals()) {
+      if (StepBack.toArgument(parameter, helper.part(call))
+              .map(TypedExpression::expression)
+              .orElse(null)
+          instanceof Expression.Lambda lambda) {
+        functions.put(parameter, lambda);
       }
     }
     return functions;
   }
 
-  /** Returns the one of {@code functions} that {@code call} runs, as {@code step.run()} does. */
+  /**
+   * Returns the lambda that {@code step.run()} runs: one that is passed in, or that the variable
+   * starts with.
+   */
   static Optional<Expression.Lambda> functionRunBy(
-      Expression.Call call, Map<String, Expression.Lambda> functions) {
-    return call.scope().flatMap(Expression::simpleName).map(functions::get);
+      TypedExpression call, Map<LocalSymbol, Expression.Lambda> passed) {
+    return call.receiver()
+        .flatMap(TypedExpression::local)
+        .map(
+            step ->
+                step.declaration().initialiser().orElse(null) instanceof Expression.Lambda own
+                    ? own
+                    : passed.get(step));
   }
 
   /** Returns the {@code x} of {@code timed(() -> x)}, if that helper returns what it is given. */
@@ -86,7 +100,8 @@ public final class OwnHelpers {
     if (!(resultOf(call, in).orElse(null) instanceof Expression.Call result)) {
       return Optional.empty();
     }
-    return functionRunBy(result, functionsPassed(call, targetOf(call, in).orElseThrow()))
+    MethodSymbol helper = targetOf(call, in).orElseThrow();
+    return functionRunBy(helper.part(result), functionsPassed(call, helper))
         .flatMap(FixedSuppliers::resultOf);
   }
 
@@ -98,22 +113,10 @@ public final class OwnHelpers {
     return exits.size() == 1 ? exits.get(0).value() : Optional.empty();
   }
 
-  /** Returns the lambdas that {@code code} keeps in local variables, by their names. */
-  static Map<String, Expression.Lambda> functionsDeclaredIn(Statement code) {
-    Map<String, Expression.Lambda> functions = new HashMap<>();
-    for (Variable local : TreeWalk.find(Variable.class, code).toList()) {
-      if (local.initialiser().orElse(null) instanceof Expression.Lambda lambda) {
-        functions.put(local.name(), lambda);
-      }
-    }
-    return functions;
-  }
-
-  private void visit(Statement code, Map<String, Expression.Lambda> given, int depth) {
+  private void visit(Statement code, Map<LocalSymbol, Expression.Lambda> functions, int depth) {
     List<Site> deferred =
         TreeWalk.find(Expression.Lambda.class, code).map(it -> it.body().site()).toList();
-    Map<String, Expression.Lambda> functions = new HashMap<>(given);
-    functions.putAll(functionsDeclaredIn(code));
+
     TreeWalk.find(Statement.class, code)
         .filter(each -> deferred.stream().noneMatch(body -> body.contains(each.site())))
         .forEach(statements::add);
@@ -122,8 +125,10 @@ public final class OwnHelpers {
         .forEach(call -> visit(call, functions, depth));
   }
 
-  private void visit(Expression.Call call, Map<String, Expression.Lambda> functions, int depth) {
-    Optional<Expression.Lambda> function = functionRunBy(call, functions);
+  private void visit(
+      Expression.Call call, Map<LocalSymbol, Expression.Lambda> functions, int depth) {
+    Optional<Expression.Lambda> function =
+        functionRunBy(new TypedExpression(call, type), functions);
     Optional<MethodSymbol> helper = targetOf(call, type);
     if (depth > 0 && function.isPresent()) {
       visit(function.get().body(), functions, depth - 1);

@@ -3,7 +3,6 @@ package dev.eoslint.analyzer.engine.query;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
-import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -21,53 +20,49 @@ import java.util.stream.Stream;
  */
 public final class PollLoops {
 
-  private PollLoops() {}
+  private final TypeSymbol type;
+
+  private PollLoops(TypeSymbol type) {
+    this.type = type;
+  }
 
   /** Returns whether {@code method} itself has such a loop. */
   public static boolean isIn(MethodSymbol method) {
     return method.owner().declaration().methods().stream().anyMatch(it -> it.mayMention("poll"))
-        && method.declaration().body().filter(it -> isIn(it, method.owner())).isPresent();
+        && method.declaration().body().filter(new PollLoops(method.owner())::hasLoop).isPresent();
   }
 
   /** Returns whether {@code method} or one of its helpers has such a loop. */
   static boolean isReachedBy(MethodSymbol method) {
+    PollLoops loops = new PollLoops(method.owner());
     return method.declaration().body().stream()
-        .flatMap(body -> withHelpers(body, method.owner()))
-        .anyMatch(code -> isIn(code, method.owner()));
+        .flatMap(loops::withHelpers)
+        .anyMatch(loops::hasLoop);
   }
 
-  private static boolean isIn(Statement code, TypeSymbol type) {
+  private boolean hasLoop(Statement code) {
     return onSameThread(Statement.Loop.class, code, Statement::site)
-        .flatMap(loop -> withHelpers(loop, type))
-        .anyMatch(PollLoops::readsRecords);
+        .flatMap(this::withHelpers)
+        .anyMatch(this::readsRecords);
   }
 
   /** Returns {@code code} and the bodies of the methods of {@code type} that it leads to. */
-  private static Stream<Statement> withHelpers(Statement code, TypeSymbol type) {
+  private Stream<Statement> withHelpers(Statement code) {
     Map<Site, Statement> found = new LinkedHashMap<>();
-    collect(code, type, found);
+    collect(code, found);
     return found.values().stream();
   }
 
-  private static void collect(Statement code, TypeSymbol type, Map<Site, Statement> found) {
-    if (found.putIfAbsent(code.site(), code) != null) {
-      return;
+  private void collect(Statement code, Map<Site, Statement> found) {
+    if (found.putIfAbsent(code.site(), code) == null) {
+      onSameThread(Expression.class, code, Expression::site)
+          .flatMap(call -> new TypedExpression(call, type).ownCallees().stream())
+          .forEach(helper -> helper.declaration().body().ifPresent(body -> collect(body, found)));
     }
-    Stream.concat(
-            onSameThread(Expression.Call.class, code, Expression::site)
-                .flatMap(call -> new TypedExpression(call, type).ownCallees().stream())
-                .map(MethodSymbol::declaration),
-            onSameThread(Expression.MethodReference.class, code, Expression::site)
-                .filter(reference -> reference.scope() instanceof Expression.This)
-                .flatMap(
-                    reference ->
-                        type.declaration().methods().stream()
-                            .filter(method -> method.name().equals(reference.name()))))
-        .forEach(helper -> helper.body().ifPresent(body -> collect(body, type, found)));
   }
 
   /** A poll whose result is dropped only waits for an assignment. */
-  private static boolean readsRecords(Statement code) {
+  private boolean readsRecords(Statement code) {
     List<Site> dropped =
         TreeWalk.find(Statement.ExpressionStatement.class, code)
             .map(it -> it.expression().site())
@@ -77,7 +72,7 @@ public final class PollLoops {
         .anyMatch(poll -> !dropped.contains(poll.site()));
   }
 
-  private static <T> Stream<T> onSameThread(Class<T> form, Statement code, Function<T, Site> site) {
+  private <T> Stream<T> onSameThread(Class<T> form, Statement code, Function<T, Site> site) {
     List<Site> calledHere = calledInPlace(code);
     List<Site> tasks =
         TreeWalk.find(Expression.class, code)
@@ -94,14 +89,12 @@ public final class PollLoops {
   }
 
   /** Returns the functions that {@code code} keeps in a variable and calls, as {@code f.run()}. */
-  private static List<Site> calledInPlace(Statement code) {
-    List<String> receivers =
-        TreeWalk.find(Expression.Call.class, code)
-            .flatMap(call -> call.scope().flatMap(Expression::simpleName).stream())
-            .toList();
-    return TreeWalk.find(Variable.class, code)
-        .filter(variable -> receivers.contains(variable.name()))
-        .flatMap(variable -> variable.initialiser().stream())
+  private List<Site> calledInPlace(Statement code) {
+    return TreeWalk.find(Expression.Call.class, code)
+        .flatMap(
+            call ->
+                new TypedExpression(call, type).receiver().flatMap(TypedExpression::local).stream())
+        .flatMap(variable -> variable.declaration().initialiser().stream())
         .filter(value -> !(value instanceof Expression.Creation))
         .map(Expression::site)
         .toList();

@@ -6,10 +6,10 @@ import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.knowledge.library.ReportingMethods;
 import dev.eoslint.analyzer.knowledge.names.Guess;
+import dev.eoslint.analyzer.symbols.LocalSymbol;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import dev.eoslint.analyzer.symbols.TypedExpression;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,9 +32,7 @@ public record Reporting(List<LibrarySemantics> semantics) {
    * else.
    */
   public boolean isAllOf(List<Statement> statements, TypeSymbol type) {
-    Map<String, Expression.Lambda> functions = new HashMap<>();
-    statements.forEach(each -> functions.putAll(OwnHelpers.functionsDeclaredIn(each)));
-    return statements.stream().allMatch(each -> leavesNoTrace(each, type, functions, DEEPEST));
+    return statements.stream().allMatch(each -> leavesNoTrace(each, type, Map.of(), DEEPEST));
   }
 
   /** Returns whether a method of this name writes logs or counts. */
@@ -43,7 +41,10 @@ public record Reporting(List<LibrarySemantics> semantics) {
   }
 
   private boolean leavesNoTrace(
-      Statement statement, TypeSymbol type, Map<String, Expression.Lambda> functions, int depth) {
+      Statement statement,
+      TypeSymbol type,
+      Map<LocalSymbol, Expression.Lambda> functions,
+      int depth) {
     if (statement instanceof Statement.Block block) {
       return block.statements().stream()
           .allMatch(each -> leavesNoTrace(each, type, functions, depth));
@@ -73,8 +74,12 @@ public record Reporting(List<LibrarySemantics> semantics) {
   }
 
   private boolean runsReportingCode(
-      Expression.Call call, TypeSymbol type, Map<String, Expression.Lambda> functions, int depth) {
-    Optional<Expression.Lambda> function = OwnHelpers.functionRunBy(call, functions);
+      Expression.Call call,
+      TypeSymbol type,
+      Map<LocalSymbol, Expression.Lambda> functions,
+      int depth) {
+    Optional<Expression.Lambda> function =
+        OwnHelpers.functionRunBy(new TypedExpression(call, type), functions);
     if (function.isPresent()) {
       return leavesNoTrace(function.get().body(), type, Map.of(), depth);
     }
@@ -82,13 +87,12 @@ public record Reporting(List<LibrarySemantics> semantics) {
     return !helpers.isEmpty()
         && helpers.stream()
             .allMatch(
-                helper -> {
-                  Statement body = helper.declaration().body().orElseThrow();
-                  Map<String, Expression.Lambda> known =
-                      new HashMap<>(OwnHelpers.functionsPassed(call, helper));
-                  known.putAll(OwnHelpers.functionsDeclaredIn(body));
-                  return leavesNoTrace(body, helper.owner(), known, depth);
-                });
+                helper ->
+                    leavesNoTrace(
+                        helper.declaration().body().orElseThrow(),
+                        helper.owner(),
+                        OwnHelpers.functionsPassed(call, helper),
+                        depth));
   }
 
   /** Returns the overloads that a call may run; none if a subclass could do more in one. */

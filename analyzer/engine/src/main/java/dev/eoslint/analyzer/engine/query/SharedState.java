@@ -42,7 +42,7 @@ final class SharedState {
   }
 
   private static boolean isShared(LocalSymbol local) {
-    JavaType type = local.owner().resolve(local.declaration().type());
+    JavaType type = local.type();
     return local.declaration().type().isInferred()
         || type.name().startsWith("java.util.concurrent.")
         || type.symbol().filter(SharedState::declaresState).isPresent();

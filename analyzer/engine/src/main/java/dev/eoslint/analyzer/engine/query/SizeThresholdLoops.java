@@ -3,13 +3,11 @@ package dev.eoslint.analyzer.engine.query;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
-import dev.eoslint.analyzer.ir.TypeDeclaration;
-import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
-import java.util.ArrayList;
-import java.util.List;
+import dev.eoslint.analyzer.symbols.TypedExpression;
+import dev.eoslint.analyzer.symbols.VariableSymbol;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -30,37 +28,28 @@ final class SizeThresholdLoops {
    */
   static Set<Site> loops(Expression condition, TypeSymbol type) {
     return collection(condition)
-        .filter(name -> isDeclaredOnce(name, type.declaration()))
-        .map(name -> loopsOver(name, type))
+        .flatMap(name -> new TypedExpression(name, type).variable())
+        .map(variable -> loopsOver(variable, type))
         .orElseGet(Set::of);
   }
 
-  private static Optional<String> collection(Expression condition) {
+  private static Optional<Expression> collection(Expression condition) {
     if (!(condition instanceof Expression.Binary binary)) {
       return Optional.empty();
     } else if (binary.operator().equals("&&")) {
       return collection(binary.left()).or(() -> collection(binary.right()));
     }
     return binary.left() instanceof Expression.Call call && call.name().equals("size")
-        ? call.scope().flatMap(Expression::simpleName)
+        ? call.scope()
         : Optional.empty();
   }
 
-  /** A loop over another variable of the same name may go over a part of the collection. */
-  private static boolean isDeclaredOnce(String name, TypeDeclaration type) {
-    List<Variable> declared = new ArrayList<>(type.fields());
-    type.methods().forEach(method -> declared.addAll(method.parameters()));
-    TreeWalk.find(Variable.class, type).forEach(declared::add);
-    TreeWalk.find(Statement.Loop.class, type)
-        .forEach(loop -> loop.element().ifPresent(declared::add));
-    TreeWalk.find(Expression.Lambda.class, type)
-        .forEach(lambda -> declared.addAll(lambda.parameters()));
-    return declared.stream().filter(variable -> variable.name().equals(name)).count() == 1;
-  }
-
-  private static Set<Site> loopsOver(String name, TypeSymbol type) {
+  private static Set<Site> loopsOver(VariableSymbol collection, TypeSymbol type) {
     Predicate<Optional<Expression>> isIt =
-        operand -> operand.flatMap(Expression::simpleName).equals(Optional.of(name));
+        operand ->
+            operand
+                .filter(name -> new TypedExpression(name, type).names(collection.declaration()))
+                .isPresent();
     Set<Site> loops = new TreeSet<>();
     TreeWalk.find(Statement.Loop.class, type.declaration())
         .filter(loop -> isIt.test(loop.iterable()) && !canEndEarly(loop))

@@ -2,13 +2,11 @@ package dev.eoslint.analyzer.engine.query;
 
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.Method;
-import dev.eoslint.analyzer.ir.TreeWalk;
-import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Optional;
 
 /**
  * Recognizes an object that is created in a local variable and configured with setters, but never
@@ -24,29 +22,25 @@ public final class UnusedObjects {
    * setters are called on.
    */
   public static boolean isOnlyConfigured(Site creation, Frame frame) {
-    return frame.method().filter(it -> isOnlyConfigured(creation, it.declaration())).isPresent();
-  }
-
-  private static boolean isOnlyConfigured(Site creation, Method method) {
-    List<Expression> expressions = TreeWalk.find(Expression.class, method).toList();
-    return TreeWalk.find(Variable.class, method)
-        .filter(
-            variable ->
-                variable.initialiser().filter(value -> value.site().equals(creation)).isPresent())
-        .map(Variable::name)
+    return frame.method().stream()
         .anyMatch(
-            name ->
-                count(name, expressions.stream())
-                    == count(name, expressions.stream().flatMap(UnusedObjects::receiverOfSetter)));
+            method ->
+                method.locals().stream()
+                    .filter(
+                        local ->
+                            local
+                                .declaration()
+                                .initialiser()
+                                .map(Expression::site)
+                                .equals(Optional.of(creation)))
+                    .anyMatch(
+                        local -> local.uses().allMatch(receiversOfSetters(method)::contains)));
   }
 
-  private static Stream<Expression> receiverOfSetter(Expression expression) {
-    return expression instanceof Expression.Call call && Guess.PLAIN_SETTER.matches(call.name())
-        ? call.scope().stream()
-        : Stream.empty();
-  }
-
-  private static long count(String variable, Stream<Expression> expressions) {
-    return expressions.filter(each -> each.isName(variable)).count();
+  private static List<Expression> receiversOfSetters(MethodSymbol method) {
+    return CallStack.partsOf(method, Expression.Call.class)
+        .filter(call -> Guess.PLAIN_SETTER.matches(call.name()))
+        .flatMap(call -> call.scope().stream())
+        .toList();
   }
 }

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.pipeline.call;
 
 import dev.eoslint.analyzer.dialect.effect.call.OperationName;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.UnfollowedCall;
 import dev.eoslint.analyzer.engine.state.Sources;
@@ -10,7 +11,9 @@ import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.Guesser;
 import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.LocalSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -53,7 +56,7 @@ record Collaborator(String name, Reach reach, Guesser guesser) {
             && valueOf(written.get(), call).equals(written.get())
             && Sources.ofAll(call.receiver().stream().toList(), call.state()).isEmpty()
             && !OperationName.of(call.method()).hasOnly(Guess.IN_MEMORY_VERB)
-            && !isUsedAsData(variable.get(), call);
+            && !isUsedAsData(written.get(), call);
     boolean held =
         !local
             || written.get().lastName().equals(Optional.of("INSTANCE"))
@@ -64,19 +67,23 @@ record Collaborator(String name, Reach reach, Guesser guesser) {
     return new Collaborator(name, held ? Reach.HELD : Reach.DATA, guesser);
   }
 
-  /** Where no record is consumed, the payload is a parameter that is passed on or has getters. */
-  private static boolean isUsedAsData(String variable, UnfollowedCall call) {
-    return Syntax.methodAround(call.site(), call.frame())
-        .flatMap(method -> method.declaration().body())
-        .stream()
-        .flatMap(body -> Syntax.expressionsIn(body).stream())
-        .anyMatch(
+  /**
+   * Returns whether a local variable is passed on or has getters, as a payload does where no record
+   * is consumed.
+   */
+  private static boolean isUsedAsData(Expression variable, UnfollowedCall call) {
+    List<Expression> uses =
+        Syntax.typed(variable, call.frame()).local().stream().flatMap(LocalSymbol::uses).toList();
+    return Syntax.methodAround(call.site(), call.frame()).stream()
+        .flatMap(method -> CallStack.partsOf(method, Expression.class))
+        .flatMap(
             code ->
-                code.arguments().stream().anyMatch(it -> Syntax.names(it, variable))
-                    || (code instanceof Expression.Call getter
-                        && Guess.PAYLOAD_GETTER.matches(getter.name())
+                code instanceof Expression.Call getter
                         && getter.arguments().isEmpty()
-                        && getter.scope().filter(it -> Syntax.names(it, variable)).isPresent()));
+                        && Guess.PAYLOAD_GETTER.matches(getter.name())
+                    ? getter.scope().stream()
+                    : code.arguments().stream())
+        .anyMatch(uses::contains);
   }
 
   /** A class path gives each link of a chain a type, and must not change what the chain is. */

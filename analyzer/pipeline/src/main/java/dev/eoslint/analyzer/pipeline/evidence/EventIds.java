@@ -87,15 +87,14 @@ record EventIds(MethodSymbol entry, boolean copiesRecord) {
     return received;
   }
 
-  private static boolean isParsed(Variable local, List<Variable> received) {
+  private boolean isParsed(Variable local, List<Variable> received) {
     return local.initialiser().orElse(null) instanceof Expression.Call call
         && Set.of("readValue", "fromJson", "parseObject", "parseFrom").contains(call.name())
         && mentionsAny(call.arguments().stream().map(EventIds::startOf), received);
   }
 
-  private static boolean mentionsAny(Stream<Expression> code, List<Variable> variables) {
-    return code.flatMap(each -> each.variableName().stream())
-        .anyMatch(name -> variables.stream().map(Variable::name).anyMatch(name::equals));
+  private boolean mentionsAny(Stream<Expression> code, List<Variable> variables) {
+    return code.anyMatch(each -> variables.stream().anyMatch(entry.part(each)::names));
   }
 
   /** Returns what a chain of calls starts with. */

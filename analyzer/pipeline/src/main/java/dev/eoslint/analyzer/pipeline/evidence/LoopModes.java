@@ -1,21 +1,20 @@
 package dev.eoslint.analyzer.pipeline.evidence;
 
+import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.Statement;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.pipeline.program.FlowCode;
 import dev.eoslint.analyzer.pipeline.program.PollLoop;
+import dev.eoslint.analyzer.symbols.LocalSymbol;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
-import java.util.HashSet;
+import dev.eoslint.analyzer.symbols.VariableSymbol;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -30,34 +29,27 @@ final class LoopModes {
   private final List<Event> commits;
   private final List<Event> work;
   private final List<Statement> statements;
-  private final Set<String> changing = new HashSet<>();
+  private final List<MethodSymbol> methods;
+  private final Site loop;
 
   private LoopModes(FlowCode code, PollLoop loop, Site site) {
+    this.loop = site;
     commits =
         code.events(event -> event.calls("sendOffsetsToTransaction") || loop.isCommit(event))
             .toList();
     work =
         code.events(event -> PollLoop.isOnRecords(event) || event.what() instanceof Event.Unseen)
             .toList();
-    List<Method> toCommits =
+    methods =
         commits.stream()
             .flatMap(commit -> commit.frame().entered().stream().skip(loop.path().size()))
             .distinct()
-            .map(MethodSymbol::declaration)
             .toList();
     statements =
-        toCommits.stream()
-            .flatMap(
-                method ->
-                    TreeWalk.find(Statement.class, method)
-                        .filter(it -> !method.site().contains(site) || site.contains(it.site())))
+        methods.stream()
+            .flatMap(method -> CallStack.partsOf(method, Statement.class))
+            .filter(each -> isRepeated(each.site()))
             .toList();
-    toCommits.stream()
-        .filter(method -> !method.site().contains(site))
-        .flatMap(method -> method.parameters().stream())
-        .filter(parameter -> !isFlag(parameter))
-        .forEach(parameter -> changing.add(parameter.name()));
-    statements.forEach(this::noteChanges);
   }
 
   /** Returns the condition that chooses such a mode, in a loop that commits in another one. */
@@ -148,34 +140,50 @@ final class LoopModes {
         : code;
   }
 
-  private void noteChanges(Statement statement) {
-    if (statement instanceof Statement.LocalVariables locals) {
-      locals.variables().stream()
-          .filter(it -> !isFlag(it) || it.initialiser().filter(this::isSteady).isEmpty())
-          .forEach(variable -> changing.add(variable.name()));
-    } else if (statement instanceof Statement.Loop loop) {
-      loop.element().ifPresent(element -> changing.add(element.name()));
-    } else if (statement instanceof Statement.ExpressionStatement it) {
-      Syntax.partsOf(it.expression()).forEach(this::noteChanges);
-    }
+  /**
+   * Returns whether code stands in the loop, or in a method that it calls on the way to a commit.
+   */
+  private boolean isRepeated(Site code) {
+    return loop.contains(code)
+        || methods.stream()
+            .map(method -> method.declaration().site())
+            .anyMatch(method -> method.contains(code) && !method.contains(loop));
   }
 
-  private void noteChanges(Expression code) {
-    code.assigned().flatMap(Expression::variableName).ifPresent(changing::add);
-    if (code instanceof Expression.Lambda lambda) {
-      lambda.parameters().forEach(parameter -> changing.add(parameter.name()));
+  /**
+   * Returns whether a variable can differ between rounds. Of those that each round declares anew,
+   * only a flag may not.
+   */
+  private boolean changes(VariableSymbol variable, Site use) {
+    Variable declared = variable.declaration();
+    if (variable.assignments().stream().anyMatch(each -> isRepeated(each.expression().site()))) {
+      return true;
     }
+    return variable instanceof LocalSymbol local
+        && isRepeated(declared.site())
+        && !(declared.type().simpleName().equalsIgnoreCase("boolean")
+            && (local.index() >= 0
+                || declared
+                    .initialiser()
+                    .filter(value -> !value.site().contains(use) && isSteady(value))
+                    .isPresent()));
   }
 
-  private static boolean isFlag(Variable variable) {
-    return variable.type().simpleName().equalsIgnoreCase("boolean");
+  private Optional<VariableSymbol> variableOf(Expression code) {
+    return methods.stream()
+        .filter(
+            method ->
+                code.variableName().isPresent()
+                    && method.declaration().site().contains(code.site()))
+        .findFirst()
+        .flatMap(method -> method.part(code).variable());
   }
 
   private boolean isSteady(Expression condition) {
     return Syntax.partsOf(condition).stream()
         .noneMatch(
             part ->
-                part.variableName().filter(changing::contains).isPresent()
+                variableOf(part).filter(variable -> changes(variable, part.site())).isPresent()
                     || (part instanceof Expression.Unary step && step.assigns())
                     || (part instanceof Expression.Call call
                         && call.arguments().isEmpty()

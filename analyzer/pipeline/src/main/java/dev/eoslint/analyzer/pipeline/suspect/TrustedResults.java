@@ -9,11 +9,11 @@ import dev.eoslint.analyzer.facts.BufferingSend;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
-import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.VariableSymbol;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -32,7 +32,7 @@ public final class TrustedResults {
   private final Site call;
   private final List<Statement> statements = new ArrayList<>();
   private final List<Expression> expressions = new ArrayList<>();
-  private final Set<String> holders = new HashSet<>();
+  private final Set<VariableSymbol> holders = new HashSet<>();
 
   /**
    * Code that reads the result.
@@ -45,12 +45,12 @@ public final class TrustedResults {
     this.method = method;
     this.call = call;
     method.declaration().body().ifPresent(new TreeWalk(statements::add, expressions::add)::visit);
-    CallStack.partsOf(method, Variable.class)
-        .filter(local -> local.initialiser().filter(this::isResult).isPresent())
-        .forEach(local -> holders.add(local.name()));
+    method.locals().stream()
+        .filter(local -> local.declaration().initialiser().filter(this::isResult).isPresent())
+        .forEach(holders::add);
     CallStack.partsOf(method, Expression.Assignment.class)
         .filter(assignment -> isResult(assignment.value()))
-        .forEach(assignment -> assignment.target().simpleName().ifPresent(holders::add));
+        .forEach(assignment -> method.part(assignment.target()).variable().ifPresent(holders::add));
   }
 
   /** Returns the hazard of a send whose result is used. */
@@ -158,6 +158,6 @@ public final class TrustedResults {
       return isResult(both.left()) || isResult(both.right());
     }
     return expression.site().equals(call)
-        || expression.simpleName().filter(holders::contains).isPresent();
+        || method.part(expression).variable().filter(holders::contains).isPresent();
   }
 }

@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -137,13 +138,12 @@ public final class OptionalBranches {
             .anyMatch(
                 part ->
                     part instanceof Expression.Call getter
-                        && level.method().declaration().parameters().stream()
-                            .anyMatch(
-                                parameter ->
-                                    getter
-                                        .scope()
-                                        .filter(owner -> owner.isName(parameter.name()))
-                                        .isPresent()));
+                        && level
+                            .method()
+                            .part(getter)
+                            .receiver()
+                            .filter(TypedExpression::isParameter)
+                            .isPresent());
   }
 
   private static Stream<String> calledIn(Expression condition) {

@@ -2,7 +2,6 @@ package dev.eoslint.analyzer.dialect.effect.http;
 
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.TreeWalk;
-import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.symbols.ConstantTexts;
 import dev.eoslint.analyzer.symbols.JavaProject;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
@@ -65,20 +64,13 @@ final class BeanAddress {
     if (code instanceof Expression.Binary sum && sum.operator().equals("+")) {
       return textOf(sum.left(), bean) + textOf(sum.right(), bean);
     }
-    return code.lastName().flatMap(name -> variable(name, bean)).stream()
-        .flatMap(variable -> variable.annotations().stream())
+    return bean.part(code).variable().stream()
+        .flatMap(variable -> variable.declaration().annotations().stream())
         .filter(annotation -> annotation.simpleName().equals("Value"))
         .flatMap(annotation -> annotation.member("value").stream())
         .findFirst()
         .or(() -> Optional.of(code))
         .flatMap(text -> ConstantTexts.of(text, bean.owner()))
         .orElse("{}");
-  }
-
-  private static Optional<Variable> variable(String name, MethodSymbol bean) {
-    return bean.declaration().parameters().stream()
-        .filter(parameter -> parameter.name().equals(name))
-        .findFirst()
-        .or(() -> bean.owner().field(name).map(TypeSymbol.FieldSymbol::declaration));
   }
 }

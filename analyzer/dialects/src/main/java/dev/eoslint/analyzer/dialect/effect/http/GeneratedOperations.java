@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.dialect.effect.http;
 
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
 import dev.eoslint.analyzer.engine.query.FixedSuppliers;
+import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.TreeWalk;
@@ -14,7 +15,6 @@ import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import dev.eoslint.analyzer.symbols.TypedExpression;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -123,10 +123,7 @@ final class GeneratedOperations {
     }
     return textOf(call.arguments().get(0), entry.owner())
         .filter(name -> !name.contains(" ") && IdempotencyNames.isKeyHeader(name))
-        .map(
-            name ->
-                new ApiOperation.KeyHeader(
-                    name, parameterIn(call.arguments().get(1), entry.declaration())));
+        .map(name -> new ApiOperation.KeyHeader(name, parameterIn(call.arguments().get(1), entry)));
   }
 
   /** The name of a header may stand in a local variable. */
@@ -139,14 +136,18 @@ final class GeneratedOperations {
         declared.map(it -> FixedSuppliers.valueOf(it, in).orElse(it)).orElse(code), in);
   }
 
-  private static int parameterIn(Expression value, Method entry) {
-    List<String> names = new ArrayList<>();
-    new TreeWalk(part -> part.simpleName().ifPresent(names::add)).visit(value);
-    List<String> parameters = entry.parameters().stream().map(Variable::name).toList();
-    return names.stream()
-        .filter(parameters::contains)
+  /**
+   * Returns the position of the entry's parameter that is named as a variable in {@code value}, or
+   * -1.
+   */
+  private static int parameterIn(Expression value, MethodSymbol entry) {
+    List<String> parameters =
+        entry.declaration().parameters().stream().map(Variable::name).toList();
+    return Syntax.partsOf(value).stream()
+        .flatMap(part -> entry.part(part).local().stream())
+        .map(local -> parameters.indexOf(local.declaration().name()))
+        .filter(index -> index >= 0)
         .findFirst()
-        .map(parameters::indexOf)
         .orElse(-1);
   }
 }

@@ -14,7 +14,7 @@ import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
-import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -144,22 +144,17 @@ record Signature(Wiring.Mediator mediator) {
         || declaration.body().isEmpty()) {
       return false;
     }
-    String message = declaration.parameters().get(0).name();
-    Set<Site> reads = new HashSet<>();
-    Set<Site> uses = new HashSet<>();
-    new TreeWalk(
-            part -> {
-              if (part instanceof Expression.Call call && Reporting.isReport(call.name())) {
-                call.arguments().forEach(argument -> reads.add(argument.site()));
-              } else if (part instanceof Expression.Call call
-                  && LibraryName.MESSAGE_GETTER.matches(call.name())) {
-                call.scope().ifPresent(receiver -> reads.add(receiver.site()));
-              } else if (part instanceof Expression.Name name
-                  && name.identifier().equals(message)) {
-                uses.add(name.site());
-              }
-            })
-        .visit(declaration.body().get());
-    return reads.containsAll(uses);
+    List<Expression> reads =
+        TreeWalk.find(Expression.Call.class, declaration)
+            .flatMap(
+                call ->
+                    Reporting.isReport(call.name())
+                        ? call.arguments().stream()
+                        : call
+                            .scope()
+                            .filter(any -> LibraryName.MESSAGE_GETTER.matches(call.name()))
+                            .stream())
+            .toList();
+    return method().usesOf(declaration.parameters().get(0)).allMatch(reads::contains);
   }
 }

@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.facts.FlowFact;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
+import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -137,14 +138,14 @@ public record PostProcessors(SpringBeans beans) {
   }
 
   private static boolean replaces(MethodSymbol callback) {
-    String bean = callback.declaration().parameters().get(0).name();
+    Variable bean = callback.declaration().parameters().get(0);
     List<Expression.Lambda> lambdas = CallStack.partsOf(callback, Expression.Lambda.class).toList();
     return CallStack.partsOf(callback, Statement.Return.class)
         .filter(it -> lambdas.stream().noneMatch(lambda -> lambda.site().contains(it.site())))
         .flatMap(returned -> returned.value().stream())
         .anyMatch(
             value ->
-                value.simpleName().filter(bean::equals).isEmpty()
+                !callback.part(value).names(bean)
                     && !(value instanceof Expression.Literal)
                     && !(value instanceof Expression.Call call && CALLBACKS.contains(call.name())));
   }

@@ -18,9 +18,7 @@ import dev.eoslint.analyzer.facts.FlowFact;
 import dev.eoslint.analyzer.facts.Handling;
 import dev.eoslint.analyzer.facts.Trace;
 import dev.eoslint.analyzer.facts.TracedStep;
-import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.DeliveryHazard.ContainerDefault.Behavior;
@@ -257,11 +255,9 @@ public final class Deliveries {
         && method.site().contains(container.annotation().site())
         && method.parameters().stream()
             .noneMatch(parameter -> CAN_COMMIT.contains(parameter.type().simpleName()))
-        && container.acknowledgment().filter(parameter -> isUsed(parameter, method)).isEmpty();
-  }
-
-  private static boolean isUsed(Variable parameter, Method method) {
-    return TreeWalk.find(Expression.Name.class, method)
-        .anyMatch(name -> name.identifier().equals(parameter.name()));
+        && container.acknowledgment().stream()
+            .flatMap(container.method()::usesOf)
+            .findAny()
+            .isEmpty();
   }
 }

@@ -88,8 +88,8 @@ record RetryTopics(ListenerContainer owner, MergedAnnotation annotation) {
   }
 
   private static boolean isUsedBeyondLogs(Variable parameter, MethodSymbol method) {
-    return CallStack.partsOf(method, Expression.Name.class)
-        .filter(name -> name.identifier().equals(parameter.name()))
+    return method
+        .usesOf(parameter)
         .anyMatch(
             use ->
                 CallStack.partsOf(method, Expression.Call.class)

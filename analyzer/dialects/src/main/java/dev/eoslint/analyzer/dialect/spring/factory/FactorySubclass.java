@@ -102,7 +102,8 @@ record FactorySubclass(TypeSymbol type, Configurations configurations) {
                         || Stream.of("Map", "Properties")
                             .anyMatch(each.type().simpleName()::endsWith))
             .toList();
-    Predicate<Expression> isMap = code -> maps.stream().anyMatch(map -> code.isName(map.name()));
+    Predicate<Expression> isMap =
+        code -> maps.stream().anyMatch(new TypedExpression(code, type)::names);
     return maps.stream()
             .flatMap(map -> map.initialiser().stream())
             .allMatch(value -> isCopy(value, isMap))

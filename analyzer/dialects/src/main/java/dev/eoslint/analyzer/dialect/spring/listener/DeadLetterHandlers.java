@@ -114,13 +114,11 @@ record DeadLetterHandlers(SpringBeans beans) {
                             .anyMatch(each -> each.type().is(type.qualifiedName())))
             .isPresent()
         || written.className().filter(type.qualifiedName()::equals).isPresent()
-        || Stream.concat(
-                maker.declaration().parameters().stream(),
-                maker.owner().declaration().fields().stream())
-            .anyMatch(
-                each ->
-                    bean.isName(each.name())
-                        && maker.owner().resolve(each.type()).is(type.qualifiedName()));
+        || maker
+            .part(bean)
+            .variable()
+            .filter(each -> each.type().is(type.qualifiedName()))
+            .isPresent();
   }
 
   private static Listener handler(
