@@ -47,7 +47,7 @@ record InboxAdvice(EventKey key, KafkaApplication application) {
     return Advice.of(
             "%s store the outcome under the event id together with the writes. For a known id, skip them and send the stored outcome again."
                 .formatted(transaction()))
-        .showing(code().flatMap(code -> code.keepingOutcome(key.inEntry(), catchesExceptions())));
+        .showing(code().flatMap(code -> code.keepingOutcome(key.inEntry(), caveatOnOutcome())));
   }
 
   /** Returns the advice for a call that no receiver deduplicates, such as a mail. */
@@ -194,6 +194,18 @@ record InboxAdvice(EventKey key, KafkaApplication application) {
     return catchesExceptions()
         && key.flow().filter(flow -> !flow.outputs().isEmpty()).isPresent()
         && key.context().calls().stream().anyMatch(call -> call.effect().kind().isRequest());
+  }
+
+  /**
+   * Returns which of the failures that the listener catches are outcomes. Spring cannot commit one
+   * after an exception.
+   */
+  private Optional<String> caveatOnOutcome() {
+    return Optional.of(
+            sendsAfterRequest()
+                ? "return a rejection, but throw on a timeout: the request may have succeeded"
+                : "return a rejection too: throwing it rolls back")
+        .filter(any -> catchesExceptions());
   }
 
   private boolean catchesExceptions() {

@@ -90,17 +90,18 @@ record InboxCode(FixContext.Database database) {
                         + unlessKnown(
                             CALLS,
                             key,
-                            "<" + call + ">",
+                            "<"
+                                + call
+                                + "> // a crash or a database outage right after it still repeats it",
                             update(quoted(CALLS.insert()), "id") + ";")));
   }
 
   /**
    * Returns the code that decides once, and sends the stored outcome in each attempt.
    *
-   * @param refusesByException whether to add that Spring cannot commit an outcome after an
-   *     exception
+   * @param caveat what counts as an outcome here, if the code calls for a word on that
    */
-  Optional<Snippet> keepingOutcome(String key, boolean refusesByException) {
+  Optional<Snippet> keepingOutcome(String key, Optional<String> caveat) {
     return inJava()
         .map(
             any ->
@@ -113,14 +114,12 @@ record InboxCode(FixContext.Database database) {
         List<?> known = %s;
         String outcome = known.isEmpty() ? <check, write and return the outcome> : (String) known.get(0);%s
         if (known.isEmpty()) %s;
-        <send the outcome>
+        <send the outcome> // with an event id made from id: a duplicate input sends it again
         """
                             .formatted(
                                 key,
                                 list("SELECT outcome FROM kafka_outcomes WHERE id = ?"),
-                                refusesByException
-                                    ? " // return a rejection too: throwing it rolls back"
-                                    : "",
+                                caveat.map(" // "::concat).orElse(""),
                                 update(
                                     quoted(
                                         "INSERT INTO kafka_outcomes (id, outcome) VALUES (?, ?)"),
