@@ -60,6 +60,12 @@ public record MethodSymbol(TypeSymbol owner, Method declaration) {
         .flatMap(LocalSymbol::uses);
   }
 
+  /** Returns whether its body names a field, by {@link TypedExpression#mayName}. */
+  public boolean mayUse(TypeSymbol.FieldSymbol field) {
+    return declaration.mayMention(field.declaration().name())
+        && partsOf(Expression.class).anyMatch(code -> code.mayName(field));
+  }
+
   /** Returns whether its body has a call of {@code callee}, by {@link TypedExpression#mayCall}. */
   public boolean mayCall(MethodSymbol callee) {
     return declaration.mayMention(callee.nameInCalls())

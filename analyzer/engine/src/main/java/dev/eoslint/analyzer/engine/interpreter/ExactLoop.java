@@ -78,7 +78,7 @@ record ExactLoop(
     if (listing.isOrdered()) {
       return Optional.of(ends);
     } else if (!watched) {
-      ends.forEach(new LoopVariables(loop)::forget);
+      ends.forEach(new LoopVariables(loop, round.frame().type())::forget);
       return Optional.of(ends);
     }
     ExecutionContext other = aside(start, round);
@@ -106,7 +106,7 @@ record ExactLoop(
       if (!state.isReachable()) {
         break;
       } else if (item.presence() == Presence.ANY_NUMBER) {
-        new LoopVariables(loop).forget(state);
+        new LoopVariables(loop, round.frame().type()).forget(state);
       }
     }
     return ends(run, state);
@@ -142,7 +142,7 @@ record ExactLoop(
   /** Unseen code may fill an empty collection, so a body that uses a client is not skipped. */
   private void probe(State start, ExecutionContext round) {
     ExecutionContext aside = aside(start, round);
-    new LoopVariables(loop).forget(aside.state());
+    new LoopVariables(loop, round.frame().type()).forget(aside.state());
     runOf(aside).executeBody(() -> Sequences.element(elements, aside.state()), label);
   }
 

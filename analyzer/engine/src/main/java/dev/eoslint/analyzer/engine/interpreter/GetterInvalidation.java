@@ -3,7 +3,6 @@ package dev.eoslint.analyzer.engine.interpreter;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.query.Indirections;
-import dev.eoslint.analyzer.engine.query.StaticAssignments;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.typestate.Flag;
@@ -11,6 +10,7 @@ import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -41,7 +41,7 @@ final class GetterInvalidation {
   private static boolean reads(TypeSymbol type, String getter, String field) {
     return type.methods(getter, 0).stream()
         .flatMap(method -> CallStack.partsOf(method, Expression.class))
-        .anyMatch(part -> StaticAssignments.names(part, field) || CallStack.isOnSelf(part));
+        .anyMatch(part -> part.lastName().equals(Optional.of(field)) || CallStack.isOnSelf(part));
   }
 
   /** Forgets the answers of a collection or atomic variable that {@code call} changes. */

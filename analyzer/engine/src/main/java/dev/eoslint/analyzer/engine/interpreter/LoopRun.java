@@ -60,7 +60,7 @@ final class LoopRun {
       ExecutionContext round) {
     this.interpreter = interpreter;
     this.loop = loop;
-    this.variables = new LoopVariables(loop);
+    this.variables = new LoopVariables(loop, round.frame().type());
     this.elements = elements;
     this.apart =
         isOverClasses(loop)

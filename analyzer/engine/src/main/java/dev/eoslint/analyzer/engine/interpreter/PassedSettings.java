@@ -13,6 +13,7 @@ import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.LocalSymbol;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.HashMap;
@@ -150,7 +151,8 @@ final class PassedSettings {
     Frame frame =
         Frame.root(caller.owner(), Optional.of(caller), self).inScope(new Frame.Startup());
     Map<String, AbstractValue> variables = new HashMap<>();
-    ArgumentSlice.variablesOf(caller)
+    caller.locals().stream()
+        .map(LocalSymbol::declaration)
         .forEach(each -> variables.put(each.name(), AbstractValue.opaque()));
     List<AbstractValue> given = inputs.parameters(caller, state, frame);
     for (int index = 0; index < given.size(); index++) {

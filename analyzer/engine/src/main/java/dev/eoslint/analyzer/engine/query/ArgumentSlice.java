@@ -10,8 +10,11 @@ import dev.eoslint.analyzer.symbols.JavaProject;
 import dev.eoslint.analyzer.symbols.LocalSymbol;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
+import dev.eoslint.analyzer.symbols.VariableSymbol;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
@@ -23,7 +26,7 @@ import java.util.stream.Stream;
 
 /**
  * The statements of a method that compute one argument of a call in it, or a field: a backward
- * slice over names.
+ * slice over variables.
  *
  * @param statements those that come before the call, in their order
  */
@@ -71,115 +74,103 @@ public record ArgumentSlice(MethodSymbol caller, List<Statement> statements, Exp
         method, new Expression.Select(end, new Expression.This(end, Optional.empty()), field));
   }
 
-  /** Overloads pass a parameter on under its name, at whichever position. */
+  /**
+   * Returns the arguments for a parameter. Overloads pass it on under its name, at whichever
+   * position.
+   */
   private static List<Expression> argumentsIn(TypeSymbol type, MethodSymbol callee, int index) {
     String parameter = callee.declaration().parameters().get(index).name();
-    List<Expression> found = new ArrayList<>();
-    TreeWalk.find(Expression.class, type.declaration())
+    List<MethodSymbol> overloads =
+        callee
+            .owner()
+            .declaredMethods(each -> each.name().equals(callee.declaration().name()))
+            .toList();
+    return TreeWalk.find(Expression.class, type.declaration())
         .filter(
             code ->
                 type.declaration().memberTypes().stream()
                     .noneMatch(member -> member.site().contains(code.site())))
-        .flatMap(code -> argumentsOf(code, type, callee).stream())
-        .forEach(
-            arguments ->
-                callee
-                    .owner()
-                    .declaration()
-                    .methods(callee.declaration().name(), arguments.size())
-                    .stream()
+        .flatMap(
+            code ->
+                overloads.stream()
+                    .filter(new TypedExpression(code, type)::mayCall)
                     .map(
                         overload ->
-                            overload.parameters().stream()
+                            overload.declaration().parameters().stream()
                                 .map(Variable::name)
                                 .toList()
                                 .indexOf(parameter))
-                    .filter(position -> position >= 0 && position < arguments.size())
-                    .forEach(position -> found.add(arguments.get(position))));
-    return found;
-  }
-
-  private static Optional<List<Expression>> argumentsOf(
-      Expression code, TypeSymbol in, MethodSymbol callee) {
-    if (code instanceof Expression.Creation made
-        && callee.declaration().isConstructor()
-        && made.type().simpleName().equals(callee.owner().declaration().name())
-        && in.resolve(made.type()).is(callee.owner().qualifiedName())) {
-      return Optional.of(made.arguments());
-    }
-    return code instanceof Expression.Call call && call.name().equals(callee.declaration().name())
-        ? Optional.of(call.arguments())
-        : Optional.empty();
+                    .filter(position -> position >= 0 && position < code.arguments().size())
+                    .map(code.arguments()::get))
+        .toList();
   }
 
   private static Optional<ArgumentSlice> in(MethodSymbol caller, Expression argument) {
-    Variables variables = new Variables(caller.owner(), variablesOf(caller).toList());
     Statement.Block body = caller.declaration().body().orElseThrow();
-    if (isChangedAfter(argument, body, variables)) {
+    Set<VariableSymbol> given = variablesIn(Stream.of(argument), caller);
+    if (TreeWalk.find(Expression.class, body)
+        .anyMatch(
+            code -> code.site().compareTo(argument.site()) > 0 && mayAddTo(given, code, caller))) {
+      // The callee may read the map only after the caller has added more.
       return Optional.empty();
     }
-    Set<String> needed = namesIn(new Statement.ExpressionStatement(argument.site(), argument));
-    List<Statement> earlier = before(argument.site(), body);
-    earlier.forEach(statement -> addAliases(statement, argument, needed));
+    Set<VariableSymbol> needed = variablesIn(Syntax.partsOf(argument).stream(), caller);
+    caller.locals().stream()
+        .filter(
+            local ->
+                local.declaration().site().compareTo(argument.site()) < 0
+                    && isAlias(local, given, caller))
+        .forEach(needed::add);
     Deque<Statement> slice = new ArrayDeque<>();
-    for (Statement statement : earlier) {
-      if (defines(statement, needed)
+    for (Statement statement : before(argument.site(), body)) {
+      if (needed.stream()
+              .anyMatch(variable -> statement.site().contains(variable.declaration().site()))
           || TreeWalk.find(Expression.class, statement)
-              .anyMatch(code -> variables.areChangedBy(code, needed))) {
+              .anyMatch(code -> mayChange(needed, code, caller))) {
         slice.push(statement);
-        needed.addAll(namesIn(statement));
+        needed.addAll(variablesIn(TreeWalk.find(Expression.class, statement), caller));
       }
     }
     // Any code can have filled a static map before the caller runs.
-    boolean isShared =
-        needed.stream()
-            .flatMap(name -> variables.mapField(name).stream())
-            .anyMatch(Variable::isStatic);
-    return isShared
+    return needed.stream()
+            .anyMatch(variable -> isMapField(variable) && variable.declaration().isStatic())
         ? Optional.empty()
         : Optional.of(new ArgumentSlice(caller, List.copyOf(slice), argument));
   }
 
-  /** The callee may read the map only after the caller has added more. */
-  private static boolean isChangedAfter(Expression argument, Statement body, Variables variables) {
-    String name = argument.variableName().orElse("");
-    return TreeWalk.find(Expression.class, body)
-        .filter(code -> code.site().compareTo(argument.site()) > 0)
-        .anyMatch(
-            code ->
-                Stream.concat(MapUses.writtenBy(code), MapUses.handedOnBy(code))
-                        .anyMatch(name::equals)
-                    || (callsOwnMethod(code) && variables.mapField(name).isPresent()));
+  private static boolean mayAddTo(Set<VariableSymbol> maps, Expression code, MethodSymbol in) {
+    return !Collections.disjoint(
+            maps, variablesIn(Stream.concat(MapUses.writtenBy(code), MapUses.handedOnBy(code)), in))
+        || (callsOwnMethod(code) && maps.stream().anyMatch(ArgumentSlice::isMapField));
   }
 
-  /** What the names in the caller stand for. */
-  private record Variables(TypeSymbol owner, List<Variable> locals) {
-    boolean areChangedBy(Expression code, Set<String> names) {
-      return mayChange(code, owner).filter(names::contains).anyMatch(this::isMutable)
-          || (callsOwnMethod(code) && names.stream().anyMatch(name -> mapField(name).isPresent()));
-    }
+  /**
+   * Returns whether code assigns one of some variables, or may change its object. Kafka's clients
+   * copy their settings.
+   */
+  private static boolean mayChange(
+      Set<VariableSymbol> variables, Expression code, MethodSymbol in) {
+    Stream<Expression> others =
+        code instanceof Expression.Creation made
+                && !in.owner().resolve(made.type()).name().startsWith("org.apache.kafka.")
+            ? made.arguments().stream()
+            : in.part(code).receiver().map(TypedExpression::expression).stream();
+    return variablesIn(code.assigned().stream(), in).stream().anyMatch(variables::contains)
+        || variablesIn(Stream.concat(MapUses.handedOnBy(code), others), in).stream()
+            .anyMatch(variable -> variables.contains(variable) && isMutable(variable))
+        || (callsOwnMethod(code) && variables.stream().anyMatch(ArgumentSlice::isMapField));
+  }
 
-    Optional<Variable> mapField(String name) {
-      return owner
-          .fieldInScope(name)
-          .filter(any -> local(name).isEmpty())
-          .map(TypeSymbol.FieldSymbol::declaration)
-          .filter(
-              field ->
-                  field.type().simpleName().equals("Properties")
-                      || field.type().simpleName().endsWith("Map"));
-    }
+  private static boolean isMapField(VariableSymbol variable) {
+    String type = variable.declaration().type().simpleName();
+    return variable instanceof TypeSymbol.FieldSymbol
+        && (type.equals("Properties") || type.endsWith("Map"));
+  }
 
-    private boolean isMutable(String name) {
-      return local(name)
-          .map(variable -> !variable.type().simpleName().equals("String"))
-          .orElseGet(
-              () -> owner.field(name).filter(field -> !field.declaration().isStatic()).isPresent());
-    }
-
-    private Optional<Variable> local(String name) {
-      return locals.stream().filter(each -> each.name().equals(name)).findFirst();
-    }
+  private static boolean isMutable(VariableSymbol variable) {
+    return variable instanceof LocalSymbol
+        ? !variable.declaration().type().simpleName().equals("String")
+        : !variable.declaration().isStatic();
   }
 
   private static boolean callsOwnMethod(Expression code) {
@@ -212,55 +203,25 @@ public record ArgumentSlice(MethodSymbol caller, List<Statement> statements, Exp
         .toList();
   }
 
-  /** After {@code var helper = new Helper(props)}, a call on the helper can change the map. */
-  private static void addAliases(Statement code, Expression argument, Set<String> needed) {
-    TreeWalk.find(Variable.class, code)
-        .filter(
-            local ->
-                local.initialiser().stream()
-                    .flatMap(
-                        value ->
-                            value instanceof Expression.Creation made
-                                    && !made.type().simpleName().startsWith("Kafka")
-                                ? made.arguments().stream()
-                                : Stream.of(value))
-                    .anyMatch(
-                        value ->
-                            value.variableName().isPresent()
-                                && value.variableName().equals(argument.variableName())))
-        .forEach(local -> needed.add(local.name()));
+  /**
+   * Returns whether a call on a local can change a map, as after {@code var helper = new
+   * Helper(props)}.
+   */
+  private static boolean isAlias(LocalSymbol local, Set<VariableSymbol> maps, MethodSymbol in) {
+    Stream<Expression> held =
+        local.declaration().initialiser().stream()
+            .flatMap(
+                value ->
+                    value instanceof Expression.Creation made
+                            && !made.type().simpleName().startsWith("Kafka")
+                        ? made.arguments().stream()
+                        : Stream.of(value));
+    return !Collections.disjoint(maps, variablesIn(held, in));
   }
 
-  private static boolean defines(Statement code, Set<String> names) {
-    return TreeWalk.find(Variable.class, code).map(Variable::name).anyMatch(names::contains)
-        || TreeWalk.find(Expression.class, code).anyMatch(each -> isOneOf(names, each.assigned()));
-  }
-
-  /** Returns the variables whose objects it can change. Kafka's clients copy their settings. */
-  private static Stream<String> mayChange(Expression code, TypeSymbol in) {
-    Stream<Expression> others = Stream.empty();
-    if (code instanceof Expression.Call call) {
-      others = call.scope().stream();
-    } else if (code instanceof Expression.Creation made
-        && !in.resolve(made.type()).name().startsWith("org.apache.kafka.")) {
-      others = made.arguments().stream();
-    }
-    return Stream.concat(
-        MapUses.handedOnBy(code), others.flatMap(each -> each.variableName().stream()));
-  }
-
-  private static boolean isOneOf(Set<String> names, Optional<Expression> code) {
-    return code.flatMap(Expression::variableName).filter(names::contains).isPresent();
-  }
-
-  private static Set<String> namesIn(Statement code) {
-    return TreeWalk.find(Expression.class, code)
-        .flatMap(each -> each.variableName().stream())
+  private static Set<VariableSymbol> variablesIn(Stream<Expression> code, MethodSymbol in) {
+    return code.filter(each -> each.variableName().isPresent())
+        .flatMap(each -> in.part(each).variable().stream())
         .collect(Collectors.toCollection(HashSet::new));
-  }
-
-  /** Returns the parameters and local variables of a method. */
-  public static Stream<Variable> variablesOf(MethodSymbol method) {
-    return method.locals().stream().map(LocalSymbol::declaration);
   }
 }

@@ -1,16 +1,14 @@
 package dev.eoslint.analyzer.engine.query;
 
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.TreeWalk;
-import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.symbols.StepBack;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
-import java.util.ArrayList;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * Recognizes, from syntax, the expressions of a class that read a clock, hold an earlier reading,
@@ -34,7 +32,11 @@ record ClockExpressions(TypeSymbol type) {
    */
   Optional<TimeUnit> earlier(Expression expression) {
     boolean setAgain =
-        expression.variableName().filter(name -> !assigned(name).isEmpty()).isPresent();
+        expression
+            .variableName()
+            .flatMap(any -> new TypedExpression(expression, type).variable())
+            .filter(it -> it.assignments().first().isPresent())
+            .isPresent();
     return setAgain ? ofAllValues(expression, this::read) : Optional.empty();
   }
 
@@ -45,7 +47,9 @@ record ClockExpressions(TypeSymbol type) {
 
   /** Returns the values that the variable {@code expression} is set to, if it is a variable. */
   List<Expression> values(Expression expression) {
-    return expression.variableName().map(this::allValues).orElseGet(List::of);
+    return StepBack.toValues(new TypedExpression(expression, type)).stream()
+        .map(TypedExpression::expression)
+        .toList();
   }
 
   /** Returns whether {@code expression} only says that a variable holds no time yet. */
@@ -133,23 +137,5 @@ record ClockExpressions(TypeSymbol type) {
 
   private static boolean isOn(Expression.Call call, String type) {
     return call.scope().flatMap(Expression::lastName).equals(Optional.of(type));
-  }
-
-  private List<Expression> allValues(String name) {
-    List<Variable> declared = new ArrayList<>(type.declaration().fields());
-    TreeWalk.find(Variable.class, type.declaration()).forEach(declared::add);
-    Stream<Expression> initial =
-        declared.stream()
-            .filter(variable -> variable.name().equals(name))
-            .flatMap(variable -> variable.initialiser().stream());
-    return Stream.concat(assigned(name).stream(), initial).toList();
-  }
-
-  /** Other ways to change a variable than to set it count as a value that is no time. */
-  private List<Expression> assigned(String name) {
-    return TreeWalk.find(Expression.Assignment.class, type.declaration())
-        .filter(assignment -> assignment.target().variableName().equals(Optional.of(name)))
-        .map(assignment -> assignment.operator().equals("=") ? assignment.value() : assignment)
-        .toList();
   }
 }

@@ -7,7 +7,10 @@ import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.LocalSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
+import dev.eoslint.analyzer.symbols.VariableSymbol;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -27,13 +30,16 @@ final class Counters {
    * Returns whether {@code loop} runs through the values of {@code variable}. A loop that searches,
    * as in {@code while (!lock.tryAcquire(slot)) slot++}, stops at another value in each instance.
    */
-  static boolean counts(Statement.Loop loop, String variable) {
-    Stream<Expression> repeated =
-        TreeWalk.find(Expression.class, loop)
+  static boolean counts(Statement.Loop loop, LocalSymbol variable) {
+    List<Expression> repeated =
+        variable.assignments().stream()
+            .map(TypedExpression::expression)
             .filter(
                 each ->
-                    loop.initialisers().stream()
-                        .noneMatch(start -> start.site().contains(each.site())));
+                    loop.site().contains(each.site())
+                        && loop.initialisers().stream()
+                            .noneMatch(start -> start.site().contains(each.site())))
+            .toList();
     return areSteps(repeated, variable) && !searches(loop, variable);
   }
 
@@ -48,35 +54,25 @@ final class Counters {
             .map(Annotation::simpleName)
             .noneMatch(BOUND::contains)
         && declared.initialiser().stream().allMatch(Expression.Literal.class::isInstance)
-        && areSteps(
-            TreeWalk.findMentioning(declared.name(), Expression.class, field.owner().declaration()),
-            declared.name());
+        && areSteps(field.assignments().stream().map(TypedExpression::expression).toList(), field);
   }
 
-  private static boolean areSteps(Stream<Expression> code, String variable) {
-    List<Expression> changes =
-        code.filter(
-                each ->
-                    each.assigned()
-                        .flatMap(Expression::lastName)
-                        .filter(variable::equals)
-                        .isPresent())
-            .toList();
+  private static boolean areSteps(List<Expression> changes, VariableSymbol variable) {
     return !changes.isEmpty() && changes.stream().allMatch(each -> isStep(each, variable));
   }
 
-  private static boolean isStep(Expression change, String variable) {
+  private static boolean isStep(Expression change, VariableSymbol variable) {
     if (!(change instanceof Expression.Assignment assignment)) {
       return true;
     }
     return assignment.operator().equals("=")
         ? assignment.value() instanceof Expression.Binary sum
-            && sum.left().lastName().filter(variable::equals).isPresent()
+            && new TypedExpression(sum.left(), variable.owner()).names(variable.declaration())
             && sum.right() instanceof Expression.Literal
         : assignment.value() instanceof Expression.Literal;
   }
 
-  private static boolean searches(Statement.Loop loop, String variable) {
+  private static boolean searches(Statement.Loop loop, LocalSymbol variable) {
     Stream<Expression> asked =
         Stream.concat(
             TreeWalk.find(Statement.If.class, loop.body()).map(Statement.If::condition),
@@ -85,12 +81,8 @@ final class Counters {
                 .filter(
                     part ->
                         part instanceof Expression.Call || part instanceof Expression.ArrayAccess));
-    return asked.anyMatch(test -> mentions(test, variable)) || isLeftEarly(loop);
-  }
-
-  private static boolean mentions(Expression code, String variable) {
-    return Syntax.partsOf(code).stream()
-        .anyMatch(part -> part.simpleName().filter(variable::equals).isPresent());
+    return asked.anyMatch(test -> variable.uses().anyMatch(use -> test.site().contains(use.site())))
+        || isLeftEarly(loop);
   }
 
   /** A jump in a task or an inner loop does not leave this loop. */

@@ -3,7 +3,6 @@ package dev.eoslint.analyzer.engine.query;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
@@ -14,7 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -25,7 +23,7 @@ import java.util.stream.Stream;
 public final class FieldChanges {
 
   private final Set<String> initialisers;
-  private final Map<MethodSymbol, Change> byMethod = new HashMap<>();
+
   private final Map<FieldSymbol, Boolean> assignedLater = new HashMap<>();
   private final Map<FieldSymbol, Boolean> filledLater = new HashMap<>();
 
@@ -34,23 +32,17 @@ public final class FieldChanges {
     this.initialisers = initialisers;
   }
 
-  /**
-   * What a method changes.
-   *
-   * @param assigned the names that it gives a value to
-   * @param filled the names whose map it changes
-   */
-  private record Change(Set<String> assigned, Set<String> filled) {}
-
   /** Returns whether a method gives a value to {@code field} after the object has started. */
   public boolean isAssignedLater(FieldSymbol field) {
     return !field.declaration().isFinal()
-        && assignedLater.computeIfAbsent(field, asked -> isChangedLater(asked, Change::assigned));
+        && assignedLater.computeIfAbsent(
+            field, asked -> laterMethods(asked).anyMatch(method -> assigns(method, asked)));
   }
 
   /** Returns whether a method changes the map in {@code field} after the object has started. */
   public boolean isFilledLater(FieldSymbol field) {
-    return filledLater.computeIfAbsent(field, asked -> isChangedLater(asked, Change::filled));
+    return filledLater.computeIfAbsent(
+        field, asked -> laterMethods(asked).anyMatch(method -> fills(method, asked)));
   }
 
   /**
@@ -58,12 +50,8 @@ public final class FieldChanges {
    * its own class.
    */
   public Optional<List<Expression>> laterKeys(FieldSymbol field) {
-    List<Expression.Call> writes =
-        instanceMethods(field.owner()).stream()
-            .filter(method -> !isStarting(method) && changes(method, field, Change::filled))
-            .flatMap(method -> TreeWalk.find(Expression.Call.class, method))
-            .filter(call -> MapUses.writtenBy(call).anyMatch(field.declaration().name()::equals))
-            .toList();
+    List<Expression> writes =
+        laterMethods(field).flatMap(method -> usesOf(field, method, MapUses::writtenBy)).toList();
     return writes.isEmpty()
             || isHandedOn(field, method -> !method.isConstructor() && !isStarting(method))
             || isAssignedLater(field)
@@ -75,17 +63,15 @@ public final class FieldChanges {
 
   /** Returns the only method that assigns or fills a private field after its object has started. */
   public Optional<MethodSymbol> onlyWriterOf(FieldSymbol field) {
-    List<Method> writers =
-        instanceMethods(field.owner()).stream()
-            .filter(
-                method ->
-                    !isStarting(method)
-                        && (assigns(method, field) || changes(method, field, Change::filled)))
+    List<MethodSymbol> writers =
+        laterMethods(field)
+            .filter(method -> assigns(method, field) || fills(method, field))
             .toList();
     return writers.size() == 1
-            && !isHandedOn(field, method -> !method.site().equals(writers.get(0).site()))
+            && !isHandedOn(
+                field, method -> !method.site().equals(writers.get(0).declaration().site()))
             && field.declaration().modifiers().contains("private")
-        ? Optional.of(new MethodSymbol(field.owner(), writers.get(0)))
+        ? Optional.of(writers.get(0))
         : Optional.empty();
   }
 
@@ -94,54 +80,69 @@ public final class FieldChanges {
    * change it.
    */
   public static boolean isHandedOn(FieldSymbol field, Predicate<Method> among) {
-    String name = field.declaration().name();
-    return field.owner().declaration().methods().stream()
-        .filter(among.and(method -> method.mayMention(name)))
-        .flatMap(method -> TreeWalk.find(Expression.class, method))
-        .flatMap(MapUses::handedOnBy)
-        .anyMatch(name::equals);
+    return field
+        .owner()
+        .declaredMethods(among)
+        .flatMap(method -> usesOf(field, method, MapUses::handedOnBy))
+        .findAny()
+        .isPresent();
   }
 
-  /** Returns whether {@code method}, of the type that declares {@code field}, gives it a value. */
-  boolean assigns(Method method, FieldSymbol field) {
-    return changes(method, field, Change::assigned);
+  /** Returns whether {@code method} gives a value to a field of its own object. */
+  static boolean assigns(MethodSymbol method, FieldSymbol field) {
+    return usesOf(
+            field,
+            method,
+            code ->
+                code instanceof Expression.Assignment it ? Stream.of(it.target()) : Stream.empty())
+        .findAny()
+        .isPresent();
+  }
+
+  private static boolean fills(MethodSymbol method, FieldSymbol field) {
+    return usesOf(field, method, MapUses::writtenBy).findAny().isPresent();
   }
 
   boolean isChangedOnStartup(FieldSymbol field) {
-    return instanceMethods(field.owner()).stream()
-        .filter(this::isStarting)
+    return instanceMethods(field.owner())
         .anyMatch(
             method ->
-                assigns(method, field)
-                    || changes(method, field, Change::filled)
-                    || assignsByClassName(method, field));
+                isStarting(method.declaration())
+                    && (assigns(method, field) || fills(method, field)));
   }
 
-  private static boolean assignsByClassName(Method method, FieldSymbol field) {
-    return TreeWalk.find(Expression.Assignment.class, method)
-        .anyMatch(
-            write ->
-                write.target() instanceof Expression.Select select
-                    && select.name().equals(field.declaration().name())
-                    && select.scope().isName(field.owner().declaration().name()));
-  }
-
-  private boolean isChangedLater(FieldSymbol field, Function<Change, Set<String>> way) {
+  /**
+   * Returns the methods that may run once the object has started, those of heirs too for a
+   * protected field.
+   */
+  private Stream<MethodSymbol> laterMethods(FieldSymbol field) {
     TypeSymbol owner = field.owner();
     Stream<TypeSymbol> heirs =
         field.declaration().modifiers().contains("protected")
             ? owner.project().subtypesOf(owner)
             : Stream.empty();
     return Stream.concat(Stream.of(owner), heirs)
-        .flatMap(type -> instanceMethods(type).stream())
-        .anyMatch(method -> !isStarting(method) && changes(method, field, way));
+        .flatMap(FieldChanges::instanceMethods)
+        .filter(method -> !isStarting(method.declaration()));
   }
 
-  private boolean changes(Method method, FieldSymbol field, Function<Change, Set<String>> way) {
-    String name = field.declaration().name();
-    MethodSymbol symbol = new MethodSymbol(field.owner(), method);
-    return method.mayMention(name)
-        && way.apply(byMethod.computeIfAbsent(symbol, FieldChanges::find)).contains(name);
+  /**
+   * Returns the expressions of a method that have a field of its own object among these operands.
+   */
+  private static Stream<Expression> usesOf(
+      FieldSymbol field, MethodSymbol method, Function<Expression, Stream<Expression>> operands) {
+    return !method.declaration().mayMention(field.declaration().name())
+        ? Stream.empty()
+        : CallStack.partsOf(method, Expression.class)
+            .filter(
+                code ->
+                    operands
+                        .apply(code)
+                        .anyMatch(
+                            operand ->
+                                (operand.variableName().isPresent()
+                                        || field.declaration().isStatic())
+                                    && method.part(operand).mayName(field)));
   }
 
   /** Returns the instance fields that {@code type} itself declares. */
@@ -160,20 +161,8 @@ public final class FieldChanges {
   }
 
   /** Returns the instance methods with a body that {@code type} itself declares. */
-  static List<Method> instanceMethods(TypeSymbol type) {
-    return type.declaration().methods().stream()
-        .filter(
-            method -> !method.isConstructor() && !method.isStatic() && method.body().isPresent())
-        .toList();
-  }
-
-  private static Change find(MethodSymbol method) {
-    return new Change(
-        CallStack.partsOf(method, Expression.Assignment.class)
-            .flatMap(assignment -> assignment.target().variableName().stream())
-            .collect(Collectors.toSet()),
-        CallStack.partsOf(method, Expression.Call.class)
-            .flatMap(MapUses::writtenBy)
-            .collect(Collectors.toSet()));
+  static Stream<MethodSymbol> instanceMethods(TypeSymbol type) {
+    return type.declaredMethods(
+        method -> !method.isConstructor() && !method.isStatic() && method.body().isPresent());
   }
 }

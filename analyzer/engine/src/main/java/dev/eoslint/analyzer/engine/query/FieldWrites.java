@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -167,9 +167,7 @@ public final class FieldWrites {
                     || use.method()
                         .filter(method -> isOnlyWriter(new MethodSymbol(use.in(), method), field))
                         .isEmpty())
-        .anyMatch(
-            use ->
-                mutated(use.expression()).filter(target -> means(target, field, use)).isPresent());
+        .anyMatch(use -> mutated(use.expression()).isPresent());
   }
 
   private static Optional<Expression> mutated(Expression expression) {
@@ -189,10 +187,7 @@ public final class FieldWrites {
         : usesOf(field).stream()
             .filter(
                 use ->
-                    use.expression()
-                        .assigned()
-                        .filter(target -> means(target, field, use))
-                        .isPresent());
+                    use.expression().assigned().isPresent() && mutated(use.expression()).isEmpty());
   }
 
   public static boolean isFinal(FieldSymbol field) {
@@ -209,23 +204,18 @@ public final class FieldWrites {
                     field.owner(),
                     declared.name(),
                     declared.modifiers(),
-                    each -> mutated(each).or(each::assigned).flatMap(Expression::lastName))
+                    each ->
+                        mutated(each.expression())
+                            .map(each::part)
+                            .or(each::assigned)
+                            .filter(target -> target.mayName(field))
+                            .isPresent())
                 .toList());
   }
 
-  private static boolean means(Expression target, FieldSymbol field, Use use) {
-    return new TypedExpression(target, use.in()).mayName(field);
-  }
-
-  /**
-   * Returns the expressions outside of construction that {@code named} says to use a member of
-   * {@code owner}.
-   */
+  /** Returns the expressions outside of construction that use a member of {@code owner}. */
   private Stream<Use> find(
-      TypeSymbol owner,
-      String member,
-      Set<String> modifiers,
-      Function<Expression, Optional<String>> named) {
+      TypeSymbol owner, String member, Set<String> modifiers, Predicate<TypedExpression> isUse) {
     List<TypeSymbol> inFile =
         owner
             .project()
@@ -255,9 +245,7 @@ public final class FieldWrites {
                             method.owner(),
                             Optional.of(method.declaration()))))
         .filter(
-            use ->
-                named.apply(use.expression()).filter(member::equals).isPresent()
-                    && !constructs(use));
+            use -> isUse.test(new TypedExpression(use.expression(), use.in())) && !constructs(use));
   }
 
   private static Stream<Use> partsOf(Statement code, TypeSymbol in, Optional<Method> method) {
@@ -292,7 +280,7 @@ public final class FieldWrites {
   private static boolean isOwn(Expression part, Use use) {
     return part.variableName()
         .map(
-            name ->
+            any ->
                 new TypedExpression(part, use.in())
                     .field()
                     .filter(
@@ -332,27 +320,12 @@ public final class FieldWrites {
                         .isPresent())
         .filter(
             setter ->
-                find(assignment.in(), setter.name(), setter.modifiers(), FieldWrites::calledBy)
-                    .filter(call -> !isOnLibraryObject(call, assignment.in()))
+                find(
+                        assignment.in(),
+                        setter.name(),
+                        setter.modifiers(),
+                        call -> call.mayCall(new MethodSymbol(assignment.in(), setter)))
                     .allMatch(call -> fillsNewObject(call.expression(), call)))
-        .isPresent();
-  }
-
-  /** A factory of a library often has the same setter as the settings that it is made from. */
-  private static boolean isOnLibraryObject(Use call, TypeSymbol owner) {
-    return localOf(call.expression(), call)
-        .map(
-            local ->
-                local.initialiser().orElse(null) instanceof Expression.Creation made
-                    ? made.type()
-                    : local.type())
-        .filter(type -> !type.name().equals("var"))
-        .map(call.in()::resolve)
-        .filter(
-            type ->
-                type.symbol().isEmpty()
-                    && !type.isVariable()
-                    && !owner.superTypeNames().contains(type.name()))
         .isPresent();
   }
 
@@ -375,20 +348,12 @@ public final class FieldWrites {
                     && method.isStatic()
                     && method.parameters().isEmpty()
                     && method.returnType().name().equals("void")
-                    && changes.assigns(method, field))
+                    && FieldChanges.assigns(new MethodSymbol(field.owner(), method), field))
         .filter(
             loader ->
                 assignments(field)
                     .allMatch(use -> loader.declaration().site().contains(use.expression().site())))
         .findFirst();
-  }
-
-  private static Optional<String> calledBy(Expression expression) {
-    return expression instanceof Expression.Call call
-        ? Optional.of(call.name())
-        : expression instanceof Expression.MethodReference reference
-            ? Optional.of(reference.name())
-            : Optional.empty();
   }
 
   /**

@@ -94,11 +94,7 @@ public final class Indirections {
   }
 
   private static Optional<TypedExpression> onlyValueOf(TypedExpression code) {
-    return code.expression()
-        .variableName()
-        .flatMap(any -> code.variable())
-        .map(StepBack::toValues)
-        .flatMap(Indirections::only);
+    return only(StepBack.toValues(code));
   }
 
   private static Optional<MethodSymbol> helper(TypedExpression call) {

@@ -5,18 +5,16 @@ import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
-import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
  * Recognizes a getter that computes its value on the first call: {@code if (value == null) value =
@@ -37,32 +35,26 @@ public final class LazyGetters {
     if (tests.isEmpty() || !tests.stream().allMatch(test -> tested(test.condition()).isPresent())) {
       return List.of();
     }
-    Set<String> locals =
-        TreeWalk.find(Variable.class, code).map(Variable::name).collect(Collectors.toSet());
     List<Expression> writes =
         TreeWalk.find(Expression.class, code)
-            .filter(each -> each.assigned().flatMap(Expression::variableName).isPresent())
-            .filter(
-                each ->
-                    each.assigned()
-                        .flatMap(Expression::simpleName)
-                        .filter(locals::contains)
-                        .isEmpty())
+            .filter(each -> fieldSetBy(method.part(each)).isPresent())
             .toList();
-    Set<String> names =
+    List<FieldSymbol> fields =
         writes.stream()
-            .flatMap(write -> write.assigned().flatMap(Expression::variableName).stream())
-            .collect(Collectors.toCollection(TreeSet::new));
-    Predicate<Optional<String>> isOwn =
-        name -> name.filter(each -> names.contains(each) || locals.contains(each)).isPresent();
+            .flatMap(write -> fieldSetBy(method.part(write)).stream())
+            .distinct()
+            .sorted(Comparator.comparing(field -> field.declaration().name()))
+            .toList();
+    Predicate<Expression> isOwn =
+        name ->
+            method.part(name).local().isPresent()
+                || method.part(name).ownField().filter(fields::contains).isPresent();
     boolean lazy =
-        tests.stream().allMatch(test -> isOwn.test(tested(test.condition())))
+        tests.stream().allMatch(test -> tested(test.condition()).filter(isOwn).isPresent())
             && writes.stream().allMatch(write -> isPlain(write) && isGuarded(write, tests))
             && TreeWalk.find(Statement.Return.class, code)
                 .flatMap(exit -> exit.value().stream())
-                .allMatch(value -> isOwn.test(returned(value)));
-    List<FieldSymbol> fields =
-        names.stream().flatMap(name -> method.owner().field(name).stream()).toList();
+                .allMatch(value -> isOwn.test(value.assigned().orElse(value)));
     boolean isCommand =
         code.returnType().name().equals("void")
             && fields.stream().allMatch(field -> field.type().is("boolean"));
@@ -75,28 +67,21 @@ public final class LazyGetters {
    * getter.
    */
   public static Optional<Expression> timelessValue(FieldSymbol field) {
-    String name = field.declaration().name();
-    List<Method> users =
-        field.owner().declaration().methods().stream()
-            .filter(
-                method ->
-                    method.mayMention(name)
-                        && TreeWalk.find(Expression.class, method)
-                            .anyMatch(code -> StaticAssignments.names(code, name)))
-            .toList();
-    Optional<Method> getter =
+    List<MethodSymbol> users =
+        field.owner().declaredMethods().filter(method -> method.mayUse(field)).toList();
+    Optional<MethodSymbol> getter =
         users.stream()
             .filter(
                 one ->
                     users.stream()
-                        .allMatch(other -> other.equals(one) || reliesOn(other, one, name)))
+                        .allMatch(other -> other.equals(one) || reliesOn(other, one, field)))
             .findFirst();
     if (getter.isEmpty()) {
       return Optional.empty();
     }
     // With any other call, the getter might fill the new object.
     List<Expression> steps =
-        TreeWalk.find(Expression.class, getter.get())
+        CallStack.partsOf(getter.get(), Expression.class)
             .filter(
                 code -> code instanceof Expression.Call || code instanceof Expression.Assignment)
             .toList();
@@ -122,9 +107,9 @@ public final class LazyGetters {
     return Syntax.declaredAround(assignment.site(), in)
         .filter(
             method ->
-                fieldsSetBy(method).stream()
-                    .anyMatch(
-                        field -> Syntax.names(assignment.target(), field.declaration().name())))
+                fieldSetBy(method.part(assignment))
+                    .filter(fieldsSetBy(method)::contains)
+                    .isPresent())
         .filter(
             method ->
                 CallStack.partsOf(method, Statement.If.class)
@@ -158,27 +143,28 @@ public final class LazyGetters {
     return condition instanceof Expression.Binary test && test.operator().equals(operator);
   }
 
-  private static boolean reliesOn(Method caller, Method getter, String field) {
-    return TreeWalk.find(Expression.Binary.class, caller)
-            .noneMatch(test -> tested(test).filter(field::equals).isPresent())
-        && TreeWalk.find(Expression.Call.class, caller)
-            .anyMatch(call -> CallStack.isOnSelf(call) && call.name().equals(getter.name()));
+  private static boolean reliesOn(MethodSymbol caller, MethodSymbol getter, FieldSymbol field) {
+    return CallStack.partsOf(caller, Expression.Binary.class)
+            .flatMap(test -> tested(test).stream())
+            .noneMatch(name -> caller.part(name).mayName(field))
+        && caller
+            .partsOf(Expression.Call.class)
+            .anyMatch(call -> call.ownCallees().contains(getter));
   }
 
   /** Returns the variable of {@code x == null}, {@code x != null}, {@code x} or {@code !x}. */
-  private static Optional<String> tested(Expression condition) {
+  private static Optional<Expression> tested(Expression condition) {
     if (condition instanceof Expression.Unary not && not.operator().equals("!")) {
       return tested(not.operand());
-    } else if (condition instanceof Expression.Binary test) {
-      return test.left().isNull()
-          ? test.right().variableName()
-          : test.left().variableName().filter(any -> test.right().isNull());
+    } else if (condition instanceof Expression.Binary test
+        && (test.left().isNull() || test.right().isNull())) {
+      return tested(test.left().isNull() ? test.right() : test.left());
     }
-    return condition.variableName();
+    return condition.variableName().map(any -> condition);
   }
 
-  private static Optional<String> returned(Expression value) {
-    return value.assigned().orElse(value).variableName();
+  private static Optional<FieldSymbol> fieldSetBy(TypedExpression code) {
+    return code.assigned().flatMap(TypedExpression::ownField);
   }
 
   private static boolean isPlain(Expression write) {

@@ -65,27 +65,26 @@ public record Lifecycle(Optional<MethodSymbol> constructor, List<Starter> starte
             .flatMap(each -> FieldChanges.instanceFields(each).stream())
             .filter(field -> isClient.test(field.type()))
             .toList();
-    return FieldChanges.instanceMethods(type).stream()
+    return FieldChanges.instanceMethods(type)
         .map(
             method ->
                 new Starter(
-                    new MethodSymbol(type, method),
-                    changes.isStarting(method),
-                    opened(method, clients, changes)))
+                    method, changes.isStarting(method.declaration()), opened(method, clients)))
         .filter(starter -> starter.runs(field -> true))
         // A method that opens a consumer and goes on to read it in a loop is an entry point
         // instead.
         .filter(starter -> starter.clients().isEmpty() || !PollLoops.isReachedBy(starter.method()));
   }
 
-  private static List<String> opened(
-      Method method, List<FieldSymbol> clients, FieldChanges changes) {
+  private static List<String> opened(MethodSymbol method, List<FieldSymbol> clients) {
     // The container calls a bean method by itself, so as a starter it would make a second client.
-    if (Stream.of("Bean", "Produces", "Provides").anyMatch(method::hasAnnotation)) {
+    if (Stream.of("Bean", "Produces", "Provides").anyMatch(method.declaration()::hasAnnotation)) {
       return List.of();
     }
     return clients.stream()
-        .filter(field -> method.parameters().isEmpty() && changes.assigns(method, field))
+        .filter(
+            field ->
+                method.declaration().parameters().isEmpty() && FieldChanges.assigns(method, field))
         .map(field -> field.declaration().name())
         .toList();
   }

@@ -2,12 +2,14 @@ package dev.eoslint.analyzer.engine.query;
 
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.state.State;
-import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.model.CommonPart;
 import dev.eoslint.analyzer.model.Provenance;
 import dev.eoslint.analyzer.model.Value;
+import dev.eoslint.analyzer.symbols.LocalSymbol;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -19,14 +21,17 @@ import java.util.Set;
  */
 public final class LoopVariables {
 
-  private final Set<String> changed = new LinkedHashSet<>();
-  private final Set<String> counters = new LinkedHashSet<>();
+  private final Set<LocalSymbol> changed = new LinkedHashSet<>();
+  private final Set<LocalSymbol> counters = new LinkedHashSet<>();
 
-  public LoopVariables(Statement.Loop loop) {
+  public LoopVariables(Statement.Loop loop, TypeSymbol in) {
     TreeWalk walk =
         new TreeWalk(
             expression ->
-                expression.assigned().flatMap(Expression::simpleName).ifPresent(changed::add));
+                expression
+                    .assigned()
+                    .flatMap(target -> new TypedExpression(target, in).local())
+                    .ifPresent(changed::add));
     walk.visit(loop.body());
     loop.updates().forEach(walk::visit);
     loop.condition().ifPresent(walk::visit);
@@ -35,12 +40,13 @@ public final class LoopVariables {
 
   /** Makes the counters and texts that the loop changes unknown; flags are followed. */
   public void forget(State state) {
-    for (String variable : changed) {
+    for (LocalSymbol local : changed) {
+      String variable = local.declaration().name();
       Optional<AbstractValue> value = state.variable(variable);
       boolean flag = value.filter(it -> it.isKnown(true) || it.isKnown(false)).isPresent();
       if (!flag && value.isPresent() && value.get() instanceof AbstractValue.Scalar scalar) {
         Value any =
-            counters.contains(variable) && Provenance.isComputedAlike(scalar.value())
+            counters.contains(local) && Provenance.isComputedAlike(scalar.value())
                 ? CommonPart.COUNTER.value()
                 : Value.unknown();
         state.makeUnknown(variable, new AbstractValue.Scalar(any, scalar.sources()));

@@ -4,9 +4,7 @@ import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import java.util.stream.Stream;
 
-/**
- * Tells from syntax which variables an expression hands to code that may change the map in them.
- */
+/** Tells from syntax what an expression hands to code that may change the map in it. */
 final class MapUses {
   private MapUses() {}
 
@@ -14,7 +12,7 @@ final class MapUses {
    * Returns the arguments of a call that does more than print or copy them, and the receiver of
    * {@code props::put}.
    */
-  static Stream<String> handedOnBy(Expression code) {
+  static Stream<Expression> handedOnBy(Expression code) {
     Stream<Expression> operands = Stream.empty();
     if (code instanceof Expression.Call call
         && !Reporting.isReport(call.name())
@@ -23,13 +21,13 @@ final class MapUses {
     } else if (code instanceof Expression.MethodReference method) {
       operands = Stream.of(method.scope());
     }
-    return operands.flatMap(operand -> operand.variableName().stream());
+    return operands;
   }
 
   /** Returns the receiver of a {@code put} or its like. */
-  static Stream<String> writtenBy(Expression code) {
+  static Stream<Expression> writtenBy(Expression code) {
     return code instanceof Expression.Call call && LibraryMethod.WRITES_MAP.has(call.name())
-        ? call.scope().flatMap(Expression::variableName).stream()
+        ? call.scope().stream()
         : Stream.empty();
   }
 }

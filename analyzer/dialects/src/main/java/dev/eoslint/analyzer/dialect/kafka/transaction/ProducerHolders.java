@@ -1,17 +1,19 @@
 package dev.eoslint.analyzer.dialect.kafka.transaction;
 
 import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
-import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.query.FixedSuppliers;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
-import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.LocalSymbol;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.StepBack;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
 import dev.eoslint.analyzer.symbols.TypedExpression;
+import dev.eoslint.analyzer.symbols.VariableSymbol;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -23,7 +25,6 @@ import java.util.stream.Stream;
 
 /**
  * The variables and private methods of a class and its relatives through which one producer passes.
- * Variables go by their names, so two of one name both have to keep it in the class.
  */
 final class ProducerHolders {
   private final TypeSymbol type;
@@ -31,28 +32,30 @@ final class ProducerHolders {
   /** The class with its super classes and subclasses. */
   private final List<TypeSymbol> family;
 
-  private final List<Method> helpers;
+  private final List<MethodSymbol> helpers;
   private final List<Flow> flows = new ArrayList<>();
-  private final Set<String> holders = new HashSet<>();
+
+  /** Each is a {@link VariableSymbol}, or a {@link MethodSymbol} that returns the producer. */
+  private final Set<Object> holders = new HashSet<>();
 
   /** A value that a variable or parameter gets, or that a method returns. */
-  private record Flow(String holder, Expression value) {}
+  private record Flow(Object holder, Expression value) {}
 
   /** Finds all that exchange values with {@code receiver}. */
   ProducerHolders(Expression receiver, TypeSymbol type) {
     this.type = type;
     this.family =
         Stream.concat(type.lineage().stream(), type.project().subtypesOf(type)).distinct().toList();
-    this.helpers = methods().filter(this::isOnlyCalled).map(MethodSymbol::declaration).toList();
+    this.helpers = methods().filter(this::isOnlyCalled).toList();
     findFlows();
-    nameOf(unwrapped(receiver)).ifPresent(holders::add);
+    holderOf(unwrapped(receiver)).ifPresent(holders::add);
     int count = 0;
     while (count < holders.size()) {
       count = holders.size();
       for (Flow flow : flows) {
         if (holders.contains(flow.holder()) || reads(flow.value())) {
           holders.add(flow.holder());
-          nameOf(flow.value()).ifPresent(holders::add);
+          holderOf(flow.value()).ifPresent(holders::add);
         }
       }
     }
@@ -61,8 +64,7 @@ final class ProducerHolders {
   /** Returns whether the class creates the producer, and no other code can get it. */
   boolean areConfined() {
     return !holders.isEmpty()
-        && holders.stream().allMatch(this::isFilledInside)
-        && arePrivate()
+        && holders.stream().allMatch(holder -> isFilledInside(holder) && isPrivate(holder))
         && areUsedInside();
   }
 
@@ -81,7 +83,7 @@ final class ProducerHolders {
         && method.annotations().isEmpty()
         && !method.isConstructor()
         && methods().filter(it -> it.declaration().name().equals(method.name())).count() == 1
-        && find(Expression.MethodReference.class).noneMatch(it -> it.name().equals(method.name()));
+        && find(Expression.MethodReference.class).noneMatch(it -> typed(it).mayCall(symbol));
   }
 
   private static boolean isHidden(String member, Set<String> modifiers, TypeSymbol owner) {
@@ -90,17 +92,30 @@ final class ProducerHolders {
   }
 
   private void findFlows() {
-    Stream.concat(
-            family.stream().flatMap(it -> it.declaration().fields().stream()), find(Variable.class))
-        .forEach(variable -> variable.initialiser().ifPresent(it -> add(variable.name(), it)));
+    Stream.<VariableSymbol>concat(
+            family.stream()
+                .flatMap(
+                    it ->
+                        it.declaration().fields().stream()
+                            .map(field -> new FieldSymbol(it, field))),
+            methods().flatMap(it -> it.locals().stream()))
+        .forEach(
+            variable -> variable.declaration().initialiser().ifPresent(it -> add(variable, it)));
     find(Expression.Assignment.class)
-        .forEach(it -> it.target().lastName().ifPresent(name -> add(name, it.value())));
-    for (Method helper : helpers) {
-      resultsOf(helper).forEach(result -> add(helper.name() + "()", result));
+        .forEach(it -> holderOf(it).ifPresent(target -> add(target, it.value())));
+    for (MethodSymbol helper : helpers) {
+      resultsOf(helper.declaration()).forEach(result -> add(helper, result));
       find(Expression.Call.class)
-          .filter(call -> CallStack.isOnSelf(call) && call.name().equals(helper.name()))
-          .filter(call -> !helper.variableArity() && helper.accepts(call.arguments().size()))
-          .forEach(call -> pass(call.arguments(), helper.parameters()));
+          .map(this::typed)
+          .filter(call -> !helper.declaration().variableArity() && call.mayCall(helper))
+          .forEach(
+              call ->
+                  helper
+                      .locals()
+                      .forEach(
+                          parameter ->
+                              StepBack.toArgument(parameter, call)
+                                  .ifPresent(it -> add(parameter, it.expression()))));
     }
   }
 
@@ -117,17 +132,11 @@ final class ProducerHolders {
         .flatMap(exit -> exit.value().stream());
   }
 
-  private void pass(List<Expression> arguments, List<Variable> parameters) {
-    for (int index = 0; index < arguments.size(); index++) {
-      add(parameters.get(index).name(), arguments.get(index));
-    }
-  }
-
-  private void add(String holder, Expression value) {
+  private void add(Object holder, Expression value) {
     flows.add(new Flow(holder, unwrapped(value)));
   }
 
-  private boolean isFilledInside(String holder) {
+  private boolean isFilledInside(Object holder) {
     List<Expression> values =
         flows.stream().filter(flow -> flow.holder().equals(holder)).map(Flow::value).toList();
     return !values.isEmpty()
@@ -144,29 +153,21 @@ final class ProducerHolders {
         .anyMatch(each -> each.is(KafkaTypes.KAFKA_PRODUCER));
   }
 
-  /** An annotation on a field, such as Lombok's {@code Delegate}, may let other code at it. */
-  private boolean arePrivate() {
-
-    List<Variable> inner =
-        Stream.concat(
-                find(Variable.class), helpers.stream().flatMap(it -> it.parameters().stream()))
-            .toList();
-    return find(Expression.class)
-        .filter(code -> code.lastName().filter(holders::contains).isPresent())
-        .allMatch(
-            use ->
-                new TypedExpression(use, ownerOf(use))
-                    .local()
-                    .map(local -> inner.contains(local.declaration()))
-                    .orElseGet(() -> isPrivateField(use)));
+  /**
+   * Returns whether only this class can reach a holder. An annotation on a field, such as Lombok's
+   * {@code Delegate}, may open it.
+   */
+  private boolean isPrivate(Object holder) {
+    if (holder instanceof FieldSymbol field) {
+      return field.declaration().annotations().isEmpty()
+          && isHidden(field.declaration().name(), field.declaration().modifiers(), field.owner());
+    }
+    return !(holder instanceof LocalSymbol local)
+        || local.parameterOf().stream().allMatch(helpers::contains);
   }
 
-  private boolean isPrivateField(Expression use) {
-    return use.lastName()
-        .flatMap(ownerOf(use)::field)
-        .filter(field -> field.declaration().annotations().isEmpty())
-        .filter(it -> isHidden(it.declaration().name(), it.declaration().modifiers(), it.owner()))
-        .isPresent();
+  private TypedExpression typed(Expression code) {
+    return new TypedExpression(code, ownerOf(code));
   }
 
   private TypeSymbol ownerOf(Expression code) {
@@ -201,13 +202,16 @@ final class ProducerHolders {
   }
 
   private boolean reads(Expression code) {
-    return nameOf(code).filter(holders::contains).isPresent();
+    return holderOf(code).filter(holders::contains).isPresent()
+        || holders.stream()
+            .anyMatch(holder -> holder instanceof FieldSymbol field && typed(code).mayName(field));
   }
 
-  private static Optional<String> nameOf(Expression code) {
-    return code instanceof Expression.Call call
-        ? Optional.of(call.name() + "()")
-        : code.assigned().orElse(code).lastName();
+  private Optional<Object> holderOf(Expression code) {
+    return Stream.<Object>concat(
+            helpers.stream().filter(typed(code)::mayCall),
+            typed(code.assigned().orElse(code)).variable().stream())
+        .findFirst();
   }
 
   /** A supplier of the producer stands for the producer. */
