@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.VariableSymbol;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -96,10 +97,9 @@ public record Event(int order, What what, Site site, Frame frame, List<Frame> st
   /**
    * Record data goes into the collection or array in a variable.
    *
-   * @param local whether it is a local variable, and not a field that outlives the record
    * @param claims whether the result of the call says if the data was there before
    */
-  public record Remembers(String variable, boolean local, boolean claims) implements What {}
+  public record Remembers(VariableSymbol variable, boolean claims) implements What {}
 
   /**
    * Something around a call that is neither run nor known to be harmless. The site of its event is

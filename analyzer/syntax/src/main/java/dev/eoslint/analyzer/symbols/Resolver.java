@@ -302,7 +302,7 @@ final class Resolver {
         || method.equals("acquire");
   }
 
-  private TypeSymbol classAround(TypedExpression code) {
+  TypeSymbol classAround(TypedExpression code) {
     return scopes.classAround(code.expression().site(), code.in());
   }
 

@@ -40,6 +40,14 @@ public record TypedExpression(Expression expression, TypeSymbol in) {
     return expression.assigned().map(this::part);
   }
 
+  /** Returns the method or constructor whose code it is. */
+  public Optional<MethodSymbol> method() {
+    return resolver()
+        .classAround(this)
+        .declaredMethods(method -> method.site().contains(expression.site()))
+        .findFirst();
+  }
+
   /** Returns the variable that it names. */
   public Resolution<VariableSymbol> variables() {
     return resolver().variableOf(this);
@@ -57,6 +65,11 @@ public record TypedExpression(Expression expression, TypeSymbol in) {
   /** Returns the field of the project that it names. */
   public Optional<FieldSymbol> field() {
     return variable().filter(FieldSymbol.class::isInstance).map(FieldSymbol.class::cast);
+  }
+
+  /** Returns the field that it names in an object of a known class. */
+  public Optional<FieldSymbol> fieldIn(TypeSymbol type) {
+    return expression.lastName().flatMap(type::field);
   }
 
   /** Returns the field that it names as {@code name} or {@code this.name}. */

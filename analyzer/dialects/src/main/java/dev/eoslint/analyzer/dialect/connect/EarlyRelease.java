@@ -69,7 +69,7 @@ record EarlyRelease(TypeSymbol task, Set<MethodSymbol> reached, List<Site> relea
                   .flatMap(TypedExpression::type);
       Optional<MethodSymbol> callee =
           type.flatMap(JavaType::symbol).stream()
-              .flatMap(it -> it.methods(call.name(), call.arguments().size()).stream())
+              .flatMap(it -> method.part(call).calleesOn(it).stream())
               .filter(it -> it.declaration().body().isPresent())
               .findFirst();
       List<String> names = new ArrayList<>(List.of(method.declaration().name()));

@@ -93,17 +93,15 @@ final class ProtocolHelpers {
     if (direct.test(call)) {
       return Optional.of(new ProducerStep(call, in));
     }
+    TypedExpression typed = new TypedExpression(call, in);
     return helpers.entrySet().stream()
         .filter(
             each ->
-                each.getKey().declaration().name().equals(call.name())
-                    && each.getKey().declaration().accepts(call.arguments().size()))
-        .filter(
-            each ->
-                new TypedExpression(call, in)
-                    .callee()
-                    .filter(callee -> each.getKey().owner().lineage().contains(callee.owner()))
-                    .isPresent())
+                typed.mayCall(each.getKey())
+                    && typed
+                        .callee()
+                        .filter(callee -> each.getKey().owner().lineage().contains(callee.owner()))
+                        .isPresent())
         .map(Map.Entry::getValue)
         .findFirst();
   }

@@ -28,11 +28,11 @@ final class Functions {
 
   private final MethodSymbol method;
   private final TypeSymbol owner;
-  private final Set<String> subscribing;
+  private final Set<MethodSymbol> subscribing;
   private final List<Variable> locals = new ArrayList<>();
   private final List<Handler> found = new ArrayList<>();
 
-  private Functions(MethodSymbol method, Set<String> subscribing) {
+  private Functions(MethodSymbol method, Set<MethodSymbol> subscribing) {
     this.subscribing = subscribing;
     this.method = method;
     this.owner = method.owner();
@@ -41,9 +41,9 @@ final class Functions {
   /**
    * Returns the handlers in {@code method}, in source order.
    *
-   * @param subscribing the names of the project's methods that give records to a function
+   * @param subscribing the project's methods that give records to a function
    */
-  static List<Handler> in(MethodSymbol method, Set<String> subscribing) {
+  static List<Handler> in(MethodSymbol method, Set<MethodSymbol> subscribing) {
     Functions search = new Functions(method, subscribing);
     method.declaration().body().ifPresent(new TreeWalk(search::visit, search::visit)::visit);
     return search.found;
@@ -109,7 +109,8 @@ final class Functions {
   private boolean registers(Expression.Call call) {
     if (call.arguments().stream().noneMatch(Functions::isFunction)) {
       return false;
-    } else if (subscribing.contains(call.name()) || subscribesToBinding(call)) {
+    } else if (subscribing.stream().anyMatch(method.part(call)::mayCall)
+        || subscribesToBinding(call)) {
       return true;
     }
     return LISTENER_SETTERS.contains(call.name())

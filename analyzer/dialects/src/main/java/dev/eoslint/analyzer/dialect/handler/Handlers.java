@@ -1,11 +1,8 @@
 package dev.eoslint.analyzer.dialect.handler;
 
 import dev.eoslint.analyzer.engine.entry.Worklist;
-import dev.eoslint.analyzer.engine.query.CalledNames;
-import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.ir.Method;
-import dev.eoslint.analyzer.ir.TreeWalk;
-import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Site;
@@ -20,7 +17,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the code that seems to be called with records. */
@@ -64,31 +60,29 @@ final class Handlers {
    */
   static Stream<Handler> passedTo(Handler wrapper, Predicate<SourceFile> among) {
     MethodSymbol method = wrapper.method();
-    Set<String> functions =
-        method.declaration().parameters().stream()
-            .filter(it -> Guess.CALLBACK_PARAMETER.matches(it.type().simpleName()))
-            .map(Variable::name)
-            .collect(Collectors.toSet());
-    Set<String> subscribing = new HashSet<>();
-    TreeWalk walk =
-        new TreeWalk(
-            part -> {
-              if (part instanceof Expression.Name name && functions.contains(name.identifier())) {
-                subscribing.add(method.declaration().name());
-              }
-            });
-    wrapper.function().ifPresent(walk::visit);
-    if (subscribing.isEmpty()) {
+    boolean runsParameter =
+        wrapper.function().stream()
+            .flatMap(function -> Syntax.partsOf(function).stream())
+            .flatMap(part -> method.part(part).local().stream())
+            .anyMatch(
+                local ->
+                    local.parameterOf().equals(Optional.of(method))
+                        && Guess.CALLBACK_PARAMETER.matches(
+                            local.declaration().type().simpleName()));
+    if (!runsParameter) {
       return Stream.empty();
     }
     JavaProject project = method.owner().project();
     return method.owner().lineage().stream()
         .flatMap(type -> project.filesReferringTo(type, among).stream())
         .distinct()
-        .filter(file -> !file.test() && project.frontend().usesOneOf(file, subscribing))
+        .filter(
+            file ->
+                !file.test()
+                    && project.frontend().usesOneOf(file, Set.of(method.declaration().name())))
         .flatMap(file -> project.typesIn(file).stream())
         .flatMap(Handlers::methodsOf)
-        .flatMap(caller -> Functions.in(caller, subscribing).stream());
+        .flatMap(caller -> Functions.in(caller, Set.of(method)).stream());
   }
 
   /** A method that returns a value maps or tests a record, and its caller does the work. */
@@ -137,12 +131,11 @@ final class Handlers {
         methods.stream().filter(it -> !processed.test(it.declaration().site())).toList();
     List<MethodSymbol> added = open.stream().filter(Handlers::assists).toList();
     while (found.addAll(added)) {
-      Set<String> called = new HashSet<>();
-      added.forEach(method -> called.addAll(CalledNames.in(method.declaration())));
+      List<MethodSymbol> callers = added;
       added =
           open.stream()
-              .filter(method -> called.contains(method.declaration().name()))
               .filter(method -> HandlerTypes.takesRecords(method.declaration().parameters()))
+              .filter(method -> callers.stream().anyMatch(caller -> caller.mayCall(method)))
               .filter(method -> !isDeclaredHandler(method))
               .toList();
     }
@@ -169,10 +162,7 @@ final class Handlers {
   }
 
   private static boolean isDead(MethodSymbol method) {
-    Method declared = method.declaration();
-    return declared.isPrivateHelper()
-        && method.owner().outer().isEmpty()
-        && !CalledNames.in(method.owner().declaration()).contains(declared.name());
+    return method.declaration().isPrivateHelper() && method.calls().findAny().isEmpty();
   }
 
   private static Stream<JavaType> annotations(MethodSymbol method) {

@@ -72,13 +72,9 @@ final class StoredValues {
         .ifPresent(value -> found.add(evaluated(value, field.owner())));
     for (MethodSymbol method : users(field.owner(), name)) {
       CallStack.partsOf(method, Expression.Assignment.class)
-          .filter(assignment -> isField(assignment.target(), field, method))
+          .filter(assignment -> method.part(assignment.target()).mayName(field))
           .forEach(assignment -> add(assignment.value(), method));
     }
-  }
-
-  private static boolean isField(Expression target, FieldSymbol field, MethodSymbol in) {
-    return in.part(target).mayName(field);
   }
 
   private void add(Expression value, MethodSymbol in) {
@@ -131,19 +127,16 @@ final class StoredValues {
 
   private static Stream<List<Expression>> argumentsOfCalls(
       MethodSymbol callee, MethodSymbol caller) {
-    if (!callee.declaration().isConstructor()) {
-      return CallStack.partsOf(caller, Expression.Call.class)
-          .filter(call -> call.name().equals(callee.declaration().name()))
-          .map(Expression.Call::arguments);
-    }
     return Stream.concat(
-        CallStack.partsOf(caller, Expression.Creation.class)
-            .filter(
-                creation ->
-                    creation.type().simpleName().equals(callee.owner().declaration().name()))
-            .map(Expression.Creation::arguments),
+        caller
+            .partsOf(Expression.class)
+            .filter(code -> code.mayCall(callee))
+            .map(code -> code.expression().arguments()),
         CallStack.partsOf(caller, Statement.ConstructorCall.class)
-            .filter(any -> caller.owner().lineage().contains(callee.owner()))
+            .filter(
+                any ->
+                    callee.declaration().isConstructor()
+                        && caller.owner().lineage().contains(callee.owner()))
             .map(Statement.ConstructorCall::arguments));
   }
 

@@ -76,10 +76,10 @@ final class Mentions {
         new TreeWalk(
             expression -> {
               if (expression instanceof Expression.Assignment assignment) {
-                assignment
-                    .target()
-                    .variableName()
-                    .filter(name -> constructor.owner().field(name).isPresent())
+                constructor
+                    .part(assignment.target())
+                    .ownField()
+                    .map(field -> field.declaration().name())
                     .ifPresent(
                         name ->
                             byField

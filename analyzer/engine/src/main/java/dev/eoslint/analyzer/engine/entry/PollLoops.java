@@ -14,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -37,12 +38,12 @@ record PollLoops(ClientCallers callers, Function<MethodSymbol, List<TypeSymbol>>
     while (!open.isEmpty() && seen.size() < MOST_METHODS) {
       MethodSymbol callee = open.remove();
       if (seen.add(callee)) {
-        String name = callee.declaration().name();
-        methodsOf(users.apply(callee), name)
-            .filter(
+        methodsOf(users.apply(callee), callee.declaration().name())
+            .filter(caller -> caller.mayCall(callee))
+            .forEach(
                 caller ->
-                    Mentions.in(caller).callees().stream().anyMatch(each -> means(each, callee)))
-            .forEach(caller -> (repeats(caller, name) ? loops : open).add(caller));
+                    (repeats(caller, call -> caller.part(call).mayCall(callee)) ? loops : open)
+                        .add(caller));
       }
     }
     return loops;
@@ -61,29 +62,17 @@ record PollLoops(ClientCallers callers, Function<MethodSymbol, List<TypeSymbol>>
                     callee.member().equals("poll")
                         && (callee.type().equals(Mentions.ANY_TYPE)
                             || callers.isClient(JavaType.library(callee.type()))))
-        && !repeats(method, "poll");
-  }
-
-  private static boolean means(Mentions.Callee call, MethodSymbol method) {
-    TypeSymbol owner = method.owner();
-    return call.member().equals(method.declaration().name())
-        && (call.type().equals(Mentions.ANY_TYPE)
-            || owner.superTypeNames().contains(call.type())
-            || owner
-                .named(call.type())
-                .symbol()
-                .filter(type -> type.lineage().contains(owner))
-                .isPresent());
+        && !repeats(method, call -> call.name().equals("poll"));
   }
 
   /** The loop of a method that returns the records only retries, or waits for some to arrive. */
-  private static boolean repeats(MethodSymbol method, String called) {
+  private static boolean repeats(MethodSymbol method, Predicate<Expression.Call> called) {
     if (method.declaration().returnType().simpleName().equals("ConsumerRecords")) {
       return false;
     }
     return CallStack.partsOf(method, Statement.Loop.class)
         .filter(loop -> loop.kind() != Statement.LoopKind.FOR_EACH)
         .flatMap(loop -> TreeWalk.find(Expression.Call.class, loop))
-        .anyMatch(call -> call.name().equals(called));
+        .anyMatch(called);
   }
 }

@@ -63,7 +63,7 @@ record Calls(Interpreter interpreter) {
       ImplicitExceptions.mayThrow("NullPointerException", at);
     }
     Optional<Boolean> swapped = AtomicFlags.beforeSwap(call, at);
-    GetterInvalidation.forget(call, receiver, interpreter, at);
+    GetterInvalidation.forget(call, receiver, at);
     AtomicFlags.noteSetter(call, evaluated.arguments(), at);
     AbstractValue target =
         new UnseenSettings(interpreter).receiverOf(evaluated, scope, receiver, at);

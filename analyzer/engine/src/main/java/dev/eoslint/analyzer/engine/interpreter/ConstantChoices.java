@@ -5,7 +5,6 @@ import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.List;
-import java.util.function.Predicate;
 
 /**
  * Recognizes a {@code ?:} or {@code switch} expression that yields only boolean literals, {@code
@@ -13,9 +12,8 @@ import java.util.function.Predicate;
  * track such a result, so {@link ResultUses} asks for it.
  *
  * @param type the class that contains the expression
- * @param isVariable whether a name is that of a local variable
  */
-record ConstantChoices(TypeSymbol type, Predicate<String> isVariable) {
+record ConstantChoices(TypeSymbol type) {
 
   /** Returns whether each branch of {@code choice} yields such a constant. */
   boolean areIn(Expression.Conditional choice) {
@@ -40,6 +38,6 @@ record ConstantChoices(TypeSymbol type, Predicate<String> isVariable) {
         value instanceof Expression.Literal each
             && (each.kind() == Expression.LiteralKind.BOOLEAN
                 || each.kind() == Expression.LiteralKind.NULL);
-    return literal || ConstantNames.named(value, type, isVariable).isPresent();
+    return literal || ConstantNames.named(value, type).isPresent();
   }
 }

@@ -4,8 +4,8 @@ import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.JavaFile;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /**
  * Resolves an expression such as {@code Status.OPEN}, or a statically imported {@code OPEN}, to the
@@ -22,29 +22,22 @@ final class ConstantNames {
    */
   record Constant(TypeSymbol type, String name) {}
 
-  /**
-   * Returns the constant that {@code expression} names.
-   *
-   * @param in the type whose code it is
-   * @param isVariable whether a name is that of a local variable
-   */
-  static Optional<Constant> named(
-      Expression expression, TypeSymbol in, Predicate<String> isVariable) {
+  /** Returns the constant that an expression of the class {@code in} names. */
+  static Optional<Constant> named(Expression expression, TypeSymbol in) {
+    TypedExpression code = new TypedExpression(expression, in);
     if (expression instanceof Expression.Select select) {
       return select
           .scope()
           .dottedName()
-          .filter(scope -> !isVariable.test(Names.firstPart(scope)))
-          .filter(scope -> in.fieldInScope(Names.firstPart(scope)).isEmpty())
+          .filter(any -> code.part(select.scope()).variable().isEmpty())
           .flatMap(in::resolveName)
           .flatMap(JavaType::symbol)
           .flatMap(type -> of(type, select.name()));
-    } else if (expression instanceof Expression.Name name
-        && !isVariable.test(name.identifier())
-        && in.fieldInScope(name.identifier()).isEmpty()) {
-      return around(name.identifier(), in).or(() -> imported(name.identifier(), in));
     }
-    return Optional.empty();
+    return expression
+        .simpleName()
+        .filter(any -> code.variable().isEmpty())
+        .flatMap(name -> around(name, in).or(() -> imported(name, in)));
   }
 
   private static Optional<Constant> of(TypeSymbol type, String name) {
@@ -52,15 +45,7 @@ final class ConstantNames {
   }
 
   private static Optional<Constant> around(String name, TypeSymbol in) {
-    Optional<TypeSymbol> scope = Optional.of(in);
-    while (scope.isPresent()) {
-      Optional<Constant> constant = of(scope.get(), name);
-      if (constant.isPresent()) {
-        return constant;
-      }
-      scope = scope.get().outer();
-    }
-    return Optional.empty();
+    return of(in, name).or(() -> in.outer().flatMap(outer -> around(name, outer)));
   }
 
   private static Optional<Constant> imported(String name, TypeSymbol in) {

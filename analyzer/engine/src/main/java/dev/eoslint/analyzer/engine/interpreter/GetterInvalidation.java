@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -45,8 +46,7 @@ final class GetterInvalidation {
   }
 
   /** Forgets the answers of a collection or atomic variable that {@code call} changes. */
-  static void forget(
-      Expression.Call call, AbstractValue receiver, Interpreter interpreter, ExecutionContext at) {
+  static void forget(Expression.Call call, AbstractValue receiver, ExecutionContext at) {
     if ((!LibraryMethod.CHANGES.has(call.name())
             && !call.name().equals("append")
             && !call.name().startsWith("set"))
@@ -54,16 +54,38 @@ final class GetterInvalidation {
       return;
     }
     Expression scope = call.scope().orElseThrow();
-    String name = scope.lastName().or(() -> Indirections.variableOf(scope, at.frame())).orElse("");
+    String name =
+        scope
+            .lastName()
+            .or(
+                () ->
+                    Indirections.variableOf(scope, at.frame())
+                        .flatMap(it -> it.expression().variableName()))
+            .orElse("");
     String asked = LibraryMethod.SETS.has(call.name()) ? "get" : "isEmpty";
     forgetIf(
         flag ->
             flag.variable().equals(name)
                 || (getterOf(flag).equals(asked)
                     && LibraryMethod.CHANGES.has(call.name())
-                    && interpreter.declaredTypes().isAlias(scope, at))
+                    && isAlias(new TypedExpression(scope, at.frame().type())))
                 || reads(at.frame().type(), getterOf(flag), name),
         at.state());
+  }
+
+  /**
+   * Returns whether a name means a local variable or parameter that gets its object from elsewhere.
+   */
+  private static boolean isAlias(TypedExpression name) {
+    return name.local()
+        .filter(
+            local ->
+                local.declaration().initialiser().stream()
+                    .noneMatch(
+                        value ->
+                            value instanceof Expression.Creation
+                                || value instanceof Expression.Call))
+        .isPresent();
   }
 
   private static String getterOf(Flag flag) {

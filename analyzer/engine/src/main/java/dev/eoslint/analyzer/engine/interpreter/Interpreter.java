@@ -97,7 +97,7 @@ public final class Interpreter {
   private final ReturnValueTracking followedResults = new ReturnValueTracking();
   private final StaticFields staticFields = new StaticFields(this);
   private final Assignments assignments = new Assignments(this);
-  private final DeclaredTypes declaredTypes = new DeclaredTypes();
+
   private final Map<Site, StatementScope> statementScopes = new HashMap<>();
   private final Thresholds thresholds = new Thresholds();
 
@@ -326,11 +326,7 @@ public final class Interpreter {
   }
 
   Optional<JavaType> declaredType(Expression expression, ExecutionContext at) {
-    return declaredTypes.of(expression, at);
-  }
-
-  DeclaredTypes declaredTypes() {
-    return declaredTypes;
+    return DeclaredTypes.of(expression, at);
   }
 
   JavaProject project() {

@@ -33,6 +33,7 @@ import dev.eoslint.analyzer.model.UnseenInput;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TaskHooks;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -348,7 +349,9 @@ record LibraryCalls(Interpreter interpreter) {
       EvaluatedCall call, AbstractValue argument, ExecutionContext at) {
     return at.state()
             .object(argument, Closure.class)
-            .filter(it -> VariableUses.listensApart(call.name(), it.code(), it.captured().keySet()))
+            .filter(
+                it ->
+                    VariableUses.listensApart(call.name(), new TypedExpression(it.code(), it.in())))
             .isPresent()
         && at.frame().scopes().stream().anyMatch(Frame.Processing.class::isInstance);
   }

@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -88,7 +89,7 @@ record Names(Interpreter interpreter) {
       AbstractValue scope, Expression.Select select, ExecutionContext at) {
     Optional<TypeSymbol> type = at.state().projectTypeOf(scope);
     return type.filter(known -> known.lineage().size() > 1)
-        .flatMap(known -> interpreter.declaredTypes().field(select, at))
+        .flatMap(known -> new TypedExpression(select, at.frame().type()).field())
         .or(() -> type.flatMap(known -> known.field(select.name())));
   }
 

@@ -42,7 +42,7 @@ final class ResultUses {
   private ResultUses(TypeSymbol type, boolean ofMethod) {
     this.type = type;
     this.ofMethod = ofMethod;
-    this.choices = new ConstantChoices(type, variables::declares);
+    this.choices = new ConstantChoices(type);
   }
 
   /**
@@ -206,7 +206,7 @@ final class ResultUses {
 
   /** A value that {@code variable} holds from here on. */
   private void hold(Expression value, String variable) {
-    Optional<Comparison> comparison = Comparison.in(unnegated(value), type, variables::declares);
+    Optional<Comparison> comparison = Comparison.in(unnegated(value), type);
     Expression source = comparison.map(Comparison::subject).orElse(value);
     if (value instanceof Expression.Switch choice && choices.areIn(choice)) {
       source = choice.selector();
@@ -246,8 +246,7 @@ final class ResultUses {
   }
 
   private boolean comparison(Expression condition) {
-    Optional<Comparison> comparison =
-        Comparison.in(unnegated(condition), type, variables::declares);
+    Optional<Comparison> comparison = Comparison.in(unnegated(condition), type);
     comparison.ifPresent(each -> subject(each.subject()));
     return comparison.isPresent();
   }

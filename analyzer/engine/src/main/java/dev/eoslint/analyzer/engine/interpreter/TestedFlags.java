@@ -61,8 +61,7 @@ final class TestedFlags {
         return List.of(empty.get());
       }
     }
-    Optional<Comparison> comparison =
-        Comparison.in(condition, at.frame().type(), name -> at.state().variable(name).isPresent());
+    Optional<Comparison> comparison = Comparison.in(condition, at.frame().type());
     if (comparison.isPresent()) {
       return flags(comparison.get().subject(), at).stream()
           .map(flag -> test(flag, comparison.get()))
@@ -201,6 +200,7 @@ final class TestedFlags {
       return property(name.identifier(), call.name(), at);
     }
     return Indirections.variableOf(call.scope().get(), at.frame())
+        .flatMap(it -> it.expression().variableName())
         .flatMap(name -> property(name, call.name(), at));
   }
 

@@ -5,6 +5,8 @@ import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeParts;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.LocalSymbol;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.StepBack;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -33,8 +35,8 @@ public final class DataSlices {
   private final List<TypeSymbol> types;
   private final Predicate<Expression.Call> isOrigin;
 
-  /** What is stored in each local, by its declaration, and in each field, by its name. */
-  private final Map<Object, List<TypedExpression>> values = new HashMap<>();
+  /** What is stored in each variable, by its declaration. */
+  private final Map<Site, List<TypedExpression>> values = new HashMap<>();
 
   /**
    * Reads the code of {@code types}.
@@ -64,10 +66,9 @@ public final class DataSlices {
     return slice;
   }
 
-  /** Returns the methods of the classes that a call may mean. */
-  public Stream<MethodSymbol> targetsOf(Expression.Call call) {
-    return methodsNamed(call.name())
-        .filter(method -> method.declaration().parameters().size() == call.arguments().size());
+  /** Returns the methods of the classes that a call or method reference may run. */
+  public Stream<MethodSymbol> targetsOf(TypedExpression call) {
+    return types.stream().flatMap(TypeSymbol::declaredMethods).filter(call::mayCall);
   }
 
   private void add(TypedExpression code, List<TypedExpression> slice, Set<Object> followed) {
@@ -81,7 +82,7 @@ public final class DataSlices {
       } else if (LOOKUPS.contains(call.name()) && !call.arguments().isEmpty()) {
         parts.remove(call.arguments().get(0));
       }
-      targetsOf(call)
+      targetsOf(code)
           .filter(followed::add)
           .forEach(method -> inputs.addAll(StepBack.toResults(method)));
     } else if (expression instanceof Expression.Lambda) {
@@ -96,17 +97,15 @@ public final class DataSlices {
   }
 
   /** An element stands for its array. */
-  private Optional<Object> variableOf(TypedExpression code) {
+  private Optional<Site> variableOf(TypedExpression code) {
     return code.expression() instanceof Expression.ArrayAccess element
         ? variableOf(new TypedExpression(element.array(), code.in()))
-        : code.local()
-            .<Object>map(local -> local.declaration().site())
-            .or(() -> code.expression().lastName());
+        : code.variable().map(variable -> variable.declaration().site());
   }
 
   private void read(TypeSymbol type) {
     for (Variable field : type.declaration().fields()) {
-      field.initialiser().ifPresent(value -> store(field.name(), value, type));
+      field.initialiser().ifPresent(value -> store(field.site(), value, type));
     }
     for (MethodSymbol method : type.declaredMethods().toList()) {
       CallStack.partsOf(method, Variable.class)
@@ -126,10 +125,11 @@ public final class DataSlices {
       return;
     }
     List<Expression> arguments = call.arguments();
-    for (MethodSymbol target : targetsOf(call).toList()) {
-      for (int index = 0; index < arguments.size(); index++) {
-        store(target.declaration().parameters().get(index).site(), arguments.get(index), in);
-      }
+    TypedExpression typed = new TypedExpression(call, in);
+    for (LocalSymbol parameter :
+        targetsOf(typed).flatMap(target -> target.locals().stream()).toList()) {
+      StepBack.toArgument(parameter, typed)
+          .ifPresent(argument -> store(parameter.declaration().site(), argument.expression(), in));
     }
     for (Expression receiver : call.scope().stream().toList()) {
       if (LibraryMethod.ADDS.has(call.name()) || STORES.contains(call.name())) {
@@ -137,29 +137,28 @@ public final class DataSlices {
         boolean keyed = LibraryMethod.WRITES_MAP.has(call.name()) && arguments.size() > 1;
         arguments.stream().skip(keyed ? 1 : 0).forEach(value -> storeIn(receiver, value, in));
       }
-      arguments.stream()
+      typed
+          .arguments()
           .flatMap(this::parametersOf)
           .forEach(parameter -> store(parameter.site(), receiver, in));
     }
   }
 
-  /** Returns those of a lambda, or of the method in {@code this::method}. */
-  private Stream<Variable> parametersOf(Expression function) {
-    if (function instanceof Expression.MethodReference reference) {
-      return methodsNamed(reference.name()).flatMap(it -> it.declaration().parameters().stream());
+  /** Returns the parameters of a lambda, or of the method in {@code this::method}. */
+  private Stream<Variable> parametersOf(TypedExpression function) {
+    if (function.expression() instanceof Expression.MethodReference) {
+      return targetsOf(function).flatMap(it -> it.declaration().parameters().stream());
     }
-    return function instanceof Expression.Lambda it ? it.parameters().stream() : Stream.empty();
-  }
-
-  private Stream<MethodSymbol> methodsNamed(String name) {
-    return types.stream().flatMap(type -> type.declaredMethods(it -> it.name().equals(name)));
+    return function.expression() instanceof Expression.Lambda it
+        ? it.parameters().stream()
+        : Stream.empty();
   }
 
   private void storeIn(Expression target, Expression value, TypeSymbol in) {
     variableOf(new TypedExpression(target, in)).ifPresent(variable -> store(variable, value, in));
   }
 
-  private void store(Object variable, Expression value, TypeSymbol in) {
+  private void store(Site variable, Expression value, TypeSymbol in) {
     values
         .computeIfAbsent(variable, first -> new ArrayList<>())
         .add(new TypedExpression(value, in));

@@ -2,7 +2,6 @@ package dev.eoslint.analyzer.engine.query;
 
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeParts;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
@@ -11,6 +10,7 @@ import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.LocalSymbol;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.StepBack;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.List;
@@ -97,7 +97,7 @@ public record EmptyCollections(Frame frame) {
     TypedExpression receiver = code.part(call.scope().get());
     return keepsEmpty(call.name()) || collectsElements(call)
         ? kindOf(receiver, steps + 1).map(any -> Kind.MUTABLE)
-        : componentOf(receiver, call.name(), steps)
+        : componentOf(receiver, code, steps)
             .flatMap(given -> kindOf(given, steps + 1))
             .filter(Kind.IMMUTABLE::equals);
   }
@@ -122,26 +122,30 @@ public record EmptyCollections(Frame frame) {
   }
 
   /** Returns what a running method has passed for a component of the record that it has made. */
-  private Optional<TypedExpression> componentOf(TypedExpression record, String name, int steps) {
+  private Optional<TypedExpression> componentOf(
+      TypedExpression record, TypedExpression accessor, int steps) {
     if (!(record.expression() instanceof Expression.Creation made)) {
       return onlyValueOf(record)
           .filter(any -> steps < MOST_STEPS)
-          .flatMap(value -> componentOf(value, name, steps + 1));
+          .flatMap(value -> componentOf(value, accessor, steps + 1));
     }
-    List<String> components =
-        record.in().resolve(made.type()).symbol().stream()
-            .filter(type -> type.declaration().kind() == TypeDeclaration.Kind.RECORD)
-            .filter(
-                type ->
-                    type.declaration().methods().stream()
-                        .filter(method -> method.isConstructor() || method.name().equals(name))
-                        .allMatch(Method::isGenerated))
-            .flatMap(type -> FieldChanges.instanceFields(type).stream())
-            .map(field -> field.declaration().name())
-            .toList();
-    return components.contains(name) && components.size() == made.arguments().size()
-        ? Optional.of(record.part(made.arguments().get(components.indexOf(name))))
-        : Optional.empty();
+    TypeSymbol type = record.in().resolve(made.type()).symbol().orElse(null);
+    if (type == null
+        || type.declaration().kind() != TypeDeclaration.Kind.RECORD
+        || type.declaredMethods(each -> each.isConstructor() && !each.isGenerated())
+            .findAny()
+            .isPresent()) {
+      return Optional.empty();
+    }
+    List<TypeSymbol.FieldSymbol> components = FieldChanges.instanceFields(type);
+    return accessor.calleesOn(type).stream()
+        .filter(
+            getter ->
+                getter.declaration().isGenerated() && components.size() == made.arguments().size())
+        .flatMap(getter -> StepBack.toResults(getter).stream())
+        .flatMap(result -> result.field().stream())
+        .findFirst()
+        .map(field -> record.part(made.arguments().get(components.indexOf(field))));
   }
 
   private Optional<Kind> ofVariable(Expression.Name name, TypedExpression use, int steps) {
@@ -168,7 +172,7 @@ public record EmptyCollections(Frame frame) {
             kind ->
                 kind == Kind.IMMUTABLE
                     || Syntax.declaredAround(name.site(), use.in())
-                        .filter(method -> isOnlyRead(name, method))
+                        .filter(method -> isOnlyRead(use, method))
                         .isPresent());
   }
 
@@ -204,21 +208,19 @@ public record EmptyCollections(Frame frame) {
   }
 
   /** Returns whether each mention of a variable, other than {@code use}, leaves it as it is. */
-  private static boolean isOnlyRead(Expression.Name use, MethodSymbol method) {
+  private static boolean isOnlyRead(TypedExpression use, MethodSymbol method) {
     Set<Site> reads =
         Stream.of(
-                Stream.<Expression>of(use),
+                Stream.of(use.expression()),
                 CallStack.partsOf(method, Statement.Loop.class)
                     .flatMap(loop -> loop.iterable().stream()),
                 CallStack.partsOf(method, Expression.class).flatMap(EmptyCollections::readBy))
             .flatMap(each -> each)
             .map(Expression::site)
             .collect(Collectors.toSet());
-    return CallStack.partsOf(method, Expression.Name.class)
-        .allMatch(
-            name ->
-                !method.part(name).local().equals(method.part(use).local())
-                    || reads.contains(name.site()));
+    return use.local().stream()
+        .flatMap(LocalSymbol::uses)
+        .allMatch(name -> reads.contains(name.site()));
   }
 
   private static Stream<Expression> readBy(Expression code) {

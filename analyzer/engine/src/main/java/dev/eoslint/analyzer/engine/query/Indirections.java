@@ -23,14 +23,14 @@ public final class Indirections {
    * Returns the variable that {@code code} reads: by its name, with a plain or lazy getter of its
    * class, or as {@code supplier.get()}.
    */
-  public static Optional<String> variableOf(Expression code, Frame frame) {
+  public static Optional<TypedExpression> variableOf(Expression code, Frame frame) {
     return CallStack.isOnSelf(code)
         ? fieldOfGetter(code, frame.type())
         : variableOf(Syntax.typed(code, frame));
   }
 
   /** Returns the field that {@code code} reads, if it calls a plain or lazy getter of its class. */
-  static Optional<String> fieldOfGetter(Expression code, TypeSymbol in) {
+  static Optional<TypedExpression> fieldOfGetter(Expression code, TypeSymbol in) {
     return helper(new TypedExpression(code, in))
         .filter(
             getter ->
@@ -41,17 +41,17 @@ public final class Indirections {
   }
 
   /** Returns the variable that is read by its name, or as {@code supplier.get()}. */
-  private static Optional<String> variableOf(TypedExpression code) {
-    return supplierOf(code)
-        .filter(
-            supplier ->
-                supplier
-                    .variable()
-                    .filter(it -> it.declaration().type().simpleName().equals("Supplier"))
-                    .isPresent())
-        .orElse(code)
-        .expression()
-        .variableName();
+  private static Optional<TypedExpression> variableOf(TypedExpression code) {
+    return Optional.of(
+            supplierOf(code)
+                .filter(
+                    supplier ->
+                        supplier
+                            .variable()
+                            .filter(it -> it.declaration().type().simpleName().equals("Supplier"))
+                            .isPresent())
+                .orElse(code))
+        .filter(name -> name.expression().variableName().isPresent());
   }
 
   /**

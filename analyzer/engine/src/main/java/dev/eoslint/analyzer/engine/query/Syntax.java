@@ -125,10 +125,6 @@ public final class Syntax {
     return found;
   }
 
-  public static boolean names(Expression code, String variable) {
-    return code.variableName().filter(variable::equals).isPresent();
-  }
-
   public static List<Statement> statementsIn(Statement code) {
     return TreeWalk.find(Statement.class, code).toList();
   }

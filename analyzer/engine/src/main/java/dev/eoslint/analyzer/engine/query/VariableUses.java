@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -86,10 +87,11 @@ public final class VariableUses {
   }
 
   /** Returns whether a call registers a listener that uses no local variable, and so no record. */
-  public static boolean listensApart(String method, Expression function, Set<String> locals) {
-    return function instanceof Expression.Lambda lambda
+  public static boolean listensApart(String method, TypedExpression function) {
+    return function.expression() instanceof Expression.Lambda lambda
         && Guess.LISTENER_REGISTRATION.matches(method)
         && TreeWalk.find(Expression.Name.class, lambda.body())
-            .noneMatch(name -> locals.contains(name.identifier()));
+            .flatMap(name -> function.part(name).local().stream())
+            .allMatch(local -> lambda.site().contains(local.declaration().site()));
   }
 }

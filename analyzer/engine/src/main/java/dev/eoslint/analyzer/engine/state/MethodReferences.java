@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.engine.state.HeapObject.Closure;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.List;
@@ -61,15 +62,11 @@ public final class MethodReferences {
         reference.scope() instanceof Expression.TypeExpression type
             ? Optional.of(in.resolve(type.type()))
             : reference.scope().simpleName().flatMap(in::resolveName);
-    return named
-        .flatMap(JavaType::symbol)
-        .filter(
-            type ->
-                type.methods(reference.name(), count).stream()
-                        .anyMatch(method -> method.declaration().isStatic())
-                    || (count > 0
-                        && type.methods(reference.name(), count - 1).stream()
-                            .anyMatch(method -> !method.declaration().isStatic())))
-        .isPresent();
+    return named.flatMap(JavaType::symbol).stream()
+        .flatMap(type -> new TypedExpression(reference, in).calleesOn(type).stream())
+        .map(MethodSymbol::declaration)
+        .anyMatch(
+            method ->
+                method.isStatic() ? method.accepts(count) : count > 0 && method.accepts(count - 1));
   }
 }

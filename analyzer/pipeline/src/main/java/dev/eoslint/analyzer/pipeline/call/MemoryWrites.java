@@ -10,10 +10,11 @@ import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.facts.FlowFact;
-import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.knowledge.library.LibraryTypes;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -43,23 +44,15 @@ final class MemoryWrites {
     if (Sources.ofAll(call.arguments(), call.state()).isEmpty() || holdsProtocol(call)) {
       return Optional.empty();
     }
-    Optional<Expression> receiver = Syntax.receiverAt(call.site(), call.frame());
-    return receiver
+    return Syntax.receiverAt(call.site(), call.frame())
         .flatMap(code -> Indirections.variableOf(code, call.frame()))
-        .flatMap(name -> use(name, receiver.get(), call));
-  }
-
-  private static Optional<Event.What> use(String name, Expression receiver, Invocation call) {
-    Expression holder =
-        receiver instanceof Expression.Call get ? get.scope().orElse(get) : receiver;
-    boolean local = holder instanceof Expression.Name && call.state().variable(name).isPresent();
-    if (!local && !isLastingField(name, call)) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        LibraryTypes.isConcurrentQueue(call.typeName())
-            ? Event.Plain.ENQUEUES
-            : new Event.Remembers(name, local, CLAIMING.contains(call.method())));
+        .flatMap(TypedExpression::variable)
+        .filter(variable -> !(variable instanceof FieldSymbol field) || isLasting(field, call))
+        .map(
+            variable ->
+                LibraryTypes.isConcurrentQueue(call.typeName())
+                    ? Event.Plain.ENQUEUES
+                    : new Event.Remembers(variable, CLAIMING.contains(call.method())));
   }
 
   /** Offsets and the futures of sends are what a correct loop collects. */
@@ -78,20 +71,16 @@ final class MemoryWrites {
                     || type.simpleName().endsWith("Future"));
   }
 
-  /** The fields of data, and of objects that the processing creates, end with the record. */
-  private static boolean isLastingField(String name, Invocation call) {
-    Frame frame = call.frame();
-    return frame
-        .type()
-        .fieldInScope(name)
-        .filter(
-            field ->
-                field.declaration().isStatic()
-                    || call.state()
-                        .object(frame.self(), Instance.class)
-                        .filter(self -> outlivesRecord(self, frame))
-                        .isPresent())
-        .isPresent();
+  /**
+   * Returns whether a field outlives the record. Those of data, and of objects that the processing
+   * creates, do not.
+   */
+  private static boolean isLasting(FieldSymbol field, Invocation call) {
+    return field.declaration().isStatic()
+        || call.state()
+            .object(call.frame().self(), Instance.class)
+            .filter(self -> outlivesRecord(self, call.frame()))
+            .isPresent();
   }
 
   private static boolean outlivesRecord(Instance self, Frame frame) {

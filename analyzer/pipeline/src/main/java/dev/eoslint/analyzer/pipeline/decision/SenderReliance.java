@@ -3,7 +3,6 @@ package dev.eoslint.analyzer.pipeline.decision;
 import dev.eoslint.analyzer.dialect.aop.Advices;
 import dev.eoslint.analyzer.dialect.inject.Handlers;
 import dev.eoslint.analyzer.engine.query.CalledNames;
-import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.Operation;
@@ -17,7 +16,6 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.pipeline.program.FlowCode;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
-import dev.eoslint.analyzer.symbols.TypeSymbol;
 import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.HashSet;
 import java.util.List;
@@ -141,7 +139,7 @@ record SenderReliance(FlowCode code, FactCollector facts) {
   }
 
   /**
-   * Returns the senders with their direct and indirect callers. Callers are matched by method name,
+   * Returns the senders with their direct and indirect callers. They are found in the syntax,
    * because those that call through an interface have not been interpreted.
    */
   private static Stream<MethodSymbol> withCallers(Stream<MethodSymbol> senders) {
@@ -160,12 +158,14 @@ record SenderReliance(FlowCode code, FactCollector facts) {
   }
 
   private static Stream<MethodSymbol> callersOf(MethodSymbol method) {
-    String name = method.declaration().name();
     return Stream.concat(
-        method.owner().possibleUsersOf(name).filter(caller -> callsOwn(caller, name)),
+        method
+            .owner()
+            .possibleUsersOf(method.declaration().name())
+            .filter(caller -> caller.mayCall(method)),
         method.owner().superTypes().stream()
             .filter(type -> type.name().startsWith("java.util.function."))
-            .flatMap(port -> callersThrough(port, name)));
+            .flatMap(port -> callersThrough(port, method)));
   }
 
   /**
@@ -173,39 +173,19 @@ record SenderReliance(FlowCode code, FactCollector facts) {
    * never mention the sender's class, so this searches the users of {@code Order} for a call on a
    * field of that type.
    */
-  private static Stream<MethodSymbol> callersThrough(JavaType port, String name) {
+  private static Stream<MethodSymbol> callersThrough(JavaType port, MethodSymbol sender) {
     return port.arguments().stream()
         .flatMap(data -> data.symbol().stream())
-        .flatMap(data -> data.possibleUsersOf(name))
+        .flatMap(data -> data.possibleUsersOf(sender.declaration().name()))
         .filter(
             caller ->
-                callsIn(caller)
-                    .filter(call -> call.name().equals(name))
-                    .anyMatch(call -> fieldTypeOf(call, caller.owner()).equals(Optional.of(port))));
-  }
-
-  /**
-   * Returns whether {@code caller} may call the project's own method of this name. A call on a
-   * field of a library type, such as {@code kafkaTemplate.send}, only shares the name.
-   */
-  private static boolean callsOwn(MethodSymbol caller, String name) {
-    return caller.declaration().body().stream()
-        .flatMap(body -> Syntax.expressionsIn(body).stream())
-        .anyMatch(
-            part ->
-                part instanceof Expression.Call call
-                    ? call.name().equals(name) && !isOnLibraryField(call, caller.owner())
-                    : part instanceof Expression.MethodReference it && it.name().equals(name));
-  }
-
-  private static boolean isOnLibraryField(Expression.Call call, TypeSymbol owner) {
-    return fieldTypeOf(call, owner).filter(type -> type.symbol().isEmpty()).isPresent();
-  }
-
-  private static Optional<JavaType> fieldTypeOf(Expression.Call call, TypeSymbol owner) {
-    return new TypedExpression(call, owner)
-        .receiver()
-        .flatMap(TypedExpression::ownField)
-        .map(TypeSymbol.FieldSymbol::type);
+                caller
+                    .partsOf(Expression.Call.class)
+                    .anyMatch(
+                        call ->
+                            call.mayCall(sender)
+                                && call.receiver()
+                                    .flatMap(TypedExpression::type)
+                                    .equals(Optional.of(port))));
   }
 }

@@ -4,16 +4,15 @@ import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.facts.FlowFact;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.TreeWalk;
-import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Grounds.Doubt;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.pipeline.program.FlowCode;
 import dev.eoslint.analyzer.pipeline.program.PollLoop;
-import dev.eoslint.analyzer.symbols.MethodSymbol;
-import java.util.HashSet;
+import dev.eoslint.analyzer.symbols.LocalSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
+import dev.eoslint.analyzer.symbols.VariableSymbol;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -43,7 +42,7 @@ public record MemoryState(FlowCode code) {
                 event ->
                     event
                         .as(Event.Remembers.class)
-                        .filter(store -> !store.local() || outlivesRecord(store.variable(), event))
+                        .filter(store -> lasts(store.variable(), event))
                         .map(store -> collection(store, event))
                         .stream());
     Stream<Grounds> totals =
@@ -67,7 +66,8 @@ public record MemoryState(FlowCode code) {
               "The record is marked as done in an in-memory collection, so a retry after a failure may be skipped.",
               "Mark it as done after processing it, or in the same transaction as its writes.")
           .reportedBy("duplicate-check-skips-work");
-    } else if (store.local() && code.loop().filter(this::doesNoWork).isPresent()) {
+    } else if (store.variable() instanceof LocalSymbol
+        && code.loop().filter(this::doesNoWork).isPresent()) {
       return Grounds.open(
           Doubt.LOSS,
           site,
@@ -92,16 +92,20 @@ public record MemoryState(FlowCode code) {
   }
 
   /**
-   * A local variable lasts if it is declared outside the poll loop or outside a topology's lambda.
+   * Returns whether a variable outlives the record: a field, or a local outside the poll loop or a
+   * topology's lambda.
    */
-  private boolean outlivesRecord(String local, Event use) {
-    Optional<Site> repeated =
-        code.loop().isPresent()
-            ? code.loop().get().site()
-            : functionAround(use).filter(any -> use.frame().isIn(FlowFact.class));
-    return repeated.filter(range -> range.contains(use.site())).isPresent()
-        && declarations(local, use).findAny().isPresent()
-        && declarations(local, use).noneMatch(variable -> repeated.get().contains(variable.site()));
+  private boolean lasts(VariableSymbol variable, Event use) {
+    return !(variable instanceof LocalSymbol local)
+        || (local.index() < 0
+            && (code.loop().isPresent()
+                    ? code.loop().get().site()
+                    : functionAround(use).filter(any -> use.frame().isIn(FlowFact.class)))
+                .filter(
+                    repeated ->
+                        repeated.contains(use.site())
+                            && !repeated.contains(local.declaration().site()))
+                .isPresent());
   }
 
   /** The body of a {@code forEach} runs within one call of the function around it. */
@@ -121,80 +125,67 @@ public record MemoryState(FlowCode code) {
         .reduce((outer, inner) -> inner);
   }
 
-  private static Stream<Variable> declarations(String name, Event use) {
-    return Syntax.methodAround(use.site(), use.frame()).stream()
-        .flatMap(method -> TreeWalk.find(Variable.class, method.declaration()))
-        .filter(variable -> variable.name().equals(name));
-  }
-
-  private Stream<Expression> expressionsInFile(Site site) {
+  private Stream<TypedExpression> expressionsInFile(Site site) {
     Optional<Site> loop = code.loop().flatMap(PollLoop::site);
     return code.methods().stream()
-        .map(MethodSymbol::declaration)
-        .filter(method -> method.site().file().equals(site.file()))
+        .filter(method -> method.declaration().site().file().equals(site.file()))
         .flatMap(
             method ->
-                method.body().stream()
-                    .flatMap(body -> Syntax.expressionsIn(body).stream())
+                method
+                    .partsOf(Expression.class)
                     .filter(
                         each ->
-                            loop.filter(method.site()::contains)
-                                .filter(range -> !range.contains(each.site()))
-                                .isEmpty()));
+                            loop.filter(method.declaration().site()::contains).stream()
+                                .allMatch(range -> range.contains(each.expression().site()))));
   }
 
-  private boolean isReadBack(String variable, Site store) {
+  private boolean isReadBack(VariableSymbol variable, Site store) {
     return expressionsInFile(store)
-        .filter(each -> Syntax.names(each, variable))
-        .anyMatch(use -> !Syntax.startTogether(use.site(), store));
+        .anyMatch(
+            use ->
+                use.names(variable.declaration())
+                    && !Syntax.startTogether(use.expression().site(), store));
   }
 
   /** Returns each counter or running total that a call reads, itself or through a local. */
   private Stream<Site> totalsIn(Event send) {
-    Set<String> read = new HashSet<>();
-    Syntax.expressionsAround(send.site(), send.frame()).stream()
-        .filter(each -> each.site().equals(send.site()))
-        .forEach(call -> addNames(call, read));
-    List.copyOf(read)
-        .forEach(
-            name ->
-                declarations(name, send)
-                    .flatMap(variable -> variable.initialiser().stream())
-                    .forEach(value -> addNames(value, read)));
+    List<VariableSymbol> read =
+        Syntax.expressionsAround(send.site(), send.frame()).stream()
+            .filter(each -> each.site().equals(send.site()))
+            .flatMap(call -> variablesIn(Syntax.typed(call, send.frame())))
+            .flatMap(
+                variable ->
+                    Stream.concat(
+                        Stream.of(variable),
+                        variable
+                            .initializer()
+                            .filter(any -> variable instanceof LocalSymbol)
+                            .stream()
+                            .flatMap(MemoryState::variablesIn)))
+            .filter(variable -> lasts(variable, send))
+            .toList();
     return expressionsInFile(send.site())
-        .filter(
-            each ->
-                accumulated(each)
-                    .filter(name -> read.contains(name) && lasts(name, send))
-                    .isPresent())
-        .map(Expression::site);
+        .filter(each -> read.stream().anyMatch(total -> accumulates(each, total)))
+        .map(each -> each.expression().site());
   }
 
-  private static void addNames(Expression code, Set<String> names) {
-    Syntax.partsOf(code).forEach(part -> part.variableName().ifPresent(names::add));
+  private static Stream<VariableSymbol> variablesIn(TypedExpression code) {
+    return Syntax.partsOf(code.expression()).stream()
+        .filter(part -> part.variableName().isPresent())
+        .flatMap(part -> code.part(part).variable().stream());
   }
 
-  private boolean lasts(String name, Event send) {
-    return declarations(name, send).findAny().isPresent()
-        ? outlivesRecord(name, send)
-        : send.frame().type().fieldInScope(name).isPresent();
-  }
-
-  private static Optional<String> accumulated(Expression code) {
-    if (code instanceof Expression.Assignment change) {
-      return change
-          .target()
-          .variableName()
-          .filter(
-              name ->
-                  !change.operator().equals("=")
-                      || Syntax.partsOf(change.value()).stream()
-                          .anyMatch(part -> Syntax.names(part, name)));
-    } else if (code instanceof Expression.Unary step && step.assigns()) {
-      return step.operand().variableName();
-    }
-    return code instanceof Expression.Call call && LibraryMethod.COUNTS.has(call.name())
-        ? call.scope().flatMap(Expression::variableName)
-        : Optional.empty();
+  private static boolean accumulates(TypedExpression code, VariableSymbol total) {
+    Expression change = code.expression();
+    return (change instanceof Expression.Call call && LibraryMethod.COUNTS.has(call.name())
+                ? code.receiver()
+                : code.assigned())
+            .filter(
+                target ->
+                    target.expression().variableName().isPresent()
+                        && target.names(total.declaration()))
+            .isPresent()
+        && (!(change instanceof Expression.Assignment plain && plain.operator().equals("="))
+            || variablesIn(code.part(plain.value())).anyMatch(total::equals));
   }
 }

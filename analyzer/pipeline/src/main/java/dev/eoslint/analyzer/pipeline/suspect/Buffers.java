@@ -3,7 +3,6 @@ package dev.eoslint.analyzer.pipeline.suspect;
 import dev.eoslint.analyzer.engine.query.FixedSuppliers;
 import dev.eoslint.analyzer.engine.query.LazyGetters;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.knowledge.library.LibraryTypes;
@@ -13,7 +12,6 @@ import dev.eoslint.analyzer.model.Suspect;
 import dev.eoslint.analyzer.pipeline.call.Work;
 import dev.eoslint.analyzer.pipeline.suspect.Operand.Trait;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
-import dev.eoslint.analyzer.symbols.TypeSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -180,18 +178,14 @@ final class Buffers {
     if (known != null) {
       return known;
     }
-    for (String name : namesOf(field)) {
-      for (MethodSymbol user : usersOf(field.owner(), name)) {
-        boolean empties = empties(user, name);
-        if (user.owner().fieldInScope(name).orElse(field).equals(field)
-            && (empties || (queue && !pass.runs(user)))) {
-          SuspectPass drain = pass.ofDrain(user, filling);
-          if (empties
-              || drain.buffers.takesFromSomeQueue
-              || drain.buffers.emptied.contains(field)) {
-            walked.addAll(drain.walked());
-            candidates.addAll(withCallers(user, drain.candidates(), filling, 3));
-          }
+    FieldReads reads = new FieldReads(field);
+    for (MethodSymbol user : reads.users()) {
+      boolean empties = empties(user, reads);
+      if (empties || (queue && !pass.runs(user))) {
+        SuspectPass drain = pass.ofDrain(user, filling);
+        if (empties || drain.buffers.takesFromSomeQueue || drain.buffers.emptied.contains(field)) {
+          walked.addAll(drain.walked());
+          candidates.addAll(withCallers(user, drain.candidates(), filling, 3));
         }
       }
     }
@@ -211,8 +205,7 @@ final class Buffers {
       return own;
     }
     List<SuspectCandidate> candidates = new ArrayList<>(own);
-    List<MethodSymbol> callers = usersOf(method.owner(), method.declaration().name());
-    for (MethodSymbol caller : callers.stream().filter(it -> !pass.runs(it)).toList()) {
+    for (MethodSymbol caller : callersOf(method).filter(it -> !pass.runs(it)).toList()) {
       SuspectPass drain = pass.ofDrain(caller, filling);
       if (drain.runs(method)) {
         List<SuspectCandidate> outer = new ArrayList<>(drain.candidates());
@@ -226,18 +219,7 @@ final class Buffers {
     return candidates;
   }
 
-  /** Returns the name of a field and those of its getters. */
-  private static List<String> namesOf(FieldSymbol field) {
-    String name = field.declaration().name();
-    String type = field.declaration().type().simpleName();
-    Stream<String> getters =
-        field.owner().declaration().methods().stream()
-            .filter(it -> it.returnType().simpleName().equals(type) && mentions(it, name))
-            .map(Method::name);
-    return Stream.concat(Stream.of(name), getters).distinct().toList();
-  }
-
-  private static boolean empties(MethodSymbol method, String name) {
+  private static boolean empties(MethodSymbol method, FieldReads buffer) {
     return TreeWalk.find(Expression.class, method.declaration())
         .flatMap(
             each ->
@@ -248,20 +230,14 @@ final class Buffers {
                             && !LazyGetters.isFirstValue(store, method.owner())
                         ? Stream.of(store.target())
                         : Stream.empty())
-        .anyMatch(target -> names(FixedSuppliers.askedBy(target).orElse(target), name));
+        .anyMatch(
+            target -> buffer.include(method.part(FixedSuppliers.askedBy(target).orElse(target))));
   }
 
-  static List<MethodSymbol> usersOf(TypeSymbol owner, String name) {
-    return owner.possibleUsersOf(name).filter(it -> mentions(it.declaration(), name)).toList();
-  }
-
-  private static boolean mentions(Method method, String name) {
-    return method.mayMention(name)
-        && TreeWalk.find(Expression.class, method).anyMatch(each -> names(each, name));
-  }
-
-  static boolean names(Expression code, String name) {
-    return code.lastName().filter(name::equals).isPresent()
-        || (code instanceof Expression.Call call && call.name().equals(name));
+  static Stream<MethodSymbol> callersOf(MethodSymbol method) {
+    return method
+        .owner()
+        .possibleUsersOf(method.declaration().name())
+        .filter(it -> it.mayCall(method));
   }
 }

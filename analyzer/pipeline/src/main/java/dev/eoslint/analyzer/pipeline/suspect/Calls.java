@@ -20,6 +20,7 @@ import dev.eoslint.analyzer.pipeline.suspect.Operand.Trait;
 import dev.eoslint.analyzer.pipeline.suspect.Summary.Act;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -326,7 +327,7 @@ final class Calls {
               .anyMatch(
                   it ->
                       !VariableUses.listensApart(
-                          call.method(), it.code(), it.scope().locals().keySet()))
+                          call.method(), new TypedExpression(it.code(), it.scope().type())))
           || isAnonymous(argument)) {
         Summary function = run(argument, given, call);
         function.marked.forEach(any -> call.marks().accept(Call.RECEIVER));

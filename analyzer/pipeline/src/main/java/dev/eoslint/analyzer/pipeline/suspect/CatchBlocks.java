@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.pipeline.suspect;
 
 import dev.eoslint.analyzer.engine.exception.Failures;
+import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
@@ -13,6 +14,9 @@ import dev.eoslint.analyzer.pipeline.call.Work;
 import dev.eoslint.analyzer.pipeline.suspect.Summary.Act;
 import dev.eoslint.analyzer.pipeline.suspect.Summary.Escape;
 import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.StepBack;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -56,9 +60,7 @@ final class CatchBlocks {
     Summary body = guarded.summary();
     attempt.resources().stream()
         .flatMap(resource -> TreeWalk.find(Variable.class, resource))
-        .forEach(
-            each ->
-                Futures.close(guarded.locals().getOrDefault(each.name(), Operand.UNKNOWN), body));
+        .forEach(each -> Futures.close(guarded.local(each.name()), body));
     List<Escape> open = new ArrayList<>(body.escapes.values());
     body.escapes.clear();
     if (!attempt.handlers().isEmpty()) {
@@ -159,7 +161,7 @@ final class CatchBlocks {
             .ifPresent(guess -> guesser.note(guess, type.simpleName()));
       }
     }
-    Optional<Exemption> byControlFlow = byControlFlow(attempt, handler, body);
+    Optional<Exemption> byControlFlow = byControlFlow(attempt, handler, body, scope.type());
     byControlFlow.ifPresent(candidate::exempt);
     if (byControlFlow.or(() -> exemptionOf(reaction)).isEmpty()
         && handler.types().stream().map(TypeName::simpleName).anyMatch(Failures::isOutage)) {
@@ -188,9 +190,9 @@ final class CatchBlocks {
     }
     List<String> set =
         after.locals().keySet().stream()
-            .filter(name -> inside.name(name).is(Operand.Trait.OUTCOME))
+            .filter(name -> inside.local(name).is(Operand.Trait.OUTCOME))
             .toList();
-    set.forEach(name -> after.locals().put(name, after.name(name).with(Operand.Trait.OUTCOME)));
+    set.forEach(name -> after.locals().put(name, after.local(name).with(Operand.Trait.OUTCOME)));
     return !set.isEmpty();
   }
 
@@ -216,7 +218,7 @@ final class CatchBlocks {
   }
 
   private Optional<Exemption> byControlFlow(
-      Statement.Try attempt, Statement.Catch handler, Summary body) {
+      Statement.Try attempt, Statement.Catch handler, Summary body, TypeSymbol in) {
     Optional<Statement.Loop> loop =
         Optional.ofNullable(loops.peek()).filter(it -> it.site().contains(attempt.site()));
     boolean inPollLoop = pollLoop.equals(loop.map(Statement.Loop::site));
@@ -233,7 +235,7 @@ final class CatchBlocks {
             && loop.filter(it -> it.kind() != Statement.LoopKind.FOR_EACH).isPresent();
     if (repeats
         && (setsFlag
-            || loop.filter(it -> decidesEnd(attempt.body(), it)).isPresent()
+            || loop.filter(it -> decidesEnd(attempt.body(), it, in)).isPresent()
             || holds(attempt.body(), Statement.Break.class)
             || holds(attempt.body(), Statement.Return.class))) {
       return Optional.of(Exemption.RETRIES);
@@ -254,20 +256,22 @@ final class CatchBlocks {
                     && literal.kind() == Expression.LiteralKind.BOOLEAN);
   }
 
-  /** As in {@code while (!done)}, where some branch of the block sets {@code done = true}. */
-  private static boolean decidesEnd(Statement.Block block, Statement.Loop loop) {
-    List<String> tested = new ArrayList<>();
-    TreeWalk negations =
-        new TreeWalk(
-            part -> {
-              if (part instanceof Expression.Unary not) {
-                not.operand().simpleName().ifPresent(tested::add);
-              }
-            });
-    loop.condition().ifPresent(negations::visit);
-    return TreeWalk.find(Expression.Assignment.class, block)
-        .filter(it -> it.value() instanceof Expression.Literal)
-        .anyMatch(it -> it.target().simpleName().filter(tested::contains).isPresent());
+  /**
+   * Returns whether a block sets what its loop tests, as {@code done = true} does in {@code while
+   * (!done)}.
+   */
+  private static boolean decidesEnd(Statement.Block block, Statement.Loop loop, TypeSymbol in) {
+    return loop.condition().stream()
+        .flatMap(test -> Syntax.partsOf(test).stream())
+        .flatMap(
+            part ->
+                part instanceof Expression.Unary not
+                    ? StepBack.toValues(new TypedExpression(not.operand(), in)).stream()
+                    : Stream.empty())
+        .anyMatch(
+            value ->
+                value.expression() instanceof Expression.Literal flag
+                    && block.site().contains(flag.site()));
   }
 
   private static boolean changesResult(Statement.Try attempt, Statement.Catch handler) {

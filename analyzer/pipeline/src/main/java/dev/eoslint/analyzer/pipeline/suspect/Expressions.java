@@ -49,7 +49,7 @@ final class Expressions {
               && literal.text().chars().anyMatch(Character::isLetter));
     } else if (code instanceof Expression.Select select
         && select.scope() instanceof Expression.Name owner) {
-      Operand type = scope.name(owner.identifier());
+      Operand type = scope.name(owner);
       return type.is(Trait.CLASS) && !type.typeName().startsWith("java.");
     }
     return code instanceof Expression.Name name
@@ -59,7 +59,7 @@ final class Expressions {
 
   private Operand valueOf(Expression code, Scope scope) {
     if (code instanceof Expression.Name name) {
-      return scope.name(name.identifier());
+      return scope.name(name);
     } else if (code instanceof Expression.Select select) {
       return scope.select(evaluate(select.scope(), scope), select);
     } else if (code instanceof Expression.Call call) {
@@ -205,8 +205,7 @@ final class Expressions {
     if (value.is(Trait.FAILURE)) {
       scope.summary().acts.add(Summary.Act.SIGNALS);
     }
-    if (assignment.target() instanceof Expression.Name name
-        && scope.locals().containsKey(name.identifier())) {
+    if (assignment.target() instanceof Expression.Name name && scope.isLocal(name)) {
       scope.fill(name, value);
     } else {
       value.exempt(Exemption.RESULT_KEPT);

@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.pipeline.suspect;
 
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Suspect;
@@ -89,20 +88,21 @@ final class Processors {
    * deletes them. One that only deletes them lets state expire.
    */
   private void findPunctuator(FieldSymbol store, SuspectCandidate filling) {
-    String name = store.declaration().name();
-    for (Method method : store.owner().declaration().methods()) {
-      MethodSymbol user = new MethodSymbol(store.owner(), method);
+    FieldReads reads = new FieldReads(store);
+    for (MethodSymbol user : store.owner().declaredMethods().toList()) {
       if (!pass.runs(user)
-          && callsOn(method, name).anyMatch(LibraryName.STATE_STORE_SCAN::matches)) {
+          && callsOn(user, reads).anyMatch(LibraryName.STATE_STORE_SCAN::matches)) {
         SuspectPass drain = pass.ofDrain(user, filling);
         List<SuspectCandidate> candidates = new ArrayList<>(drain.candidates());
         candidates.removeIf(it -> !it.work().isEmpty() && isOnStore(it));
         List<Work> work = new ArrayList<>(SuspectCandidate.workOf(candidates));
         work.addAll(drain.processors.forwards);
         if (!work.isEmpty()
-            && store.owner().declaration().methods().stream()
-                .filter(it -> drain.runs(new MethodSymbol(store.owner(), it)))
-                .anyMatch(it -> callsOn(it, name).anyMatch("delete"::equals))) {
+            && store
+                .owner()
+                .declaredMethods()
+                .filter(drain::runs)
+                .anyMatch(it -> callsOn(it, reads).anyMatch("delete"::equals))) {
           pass.buffers.walked.addAll(drain.walked());
           candidates.forEach(candidate -> pass.add(candidate).follows(filling.site()));
           pass.add(filling).endangers(work);
@@ -117,9 +117,9 @@ final class Processors {
         .allMatch(work -> LibraryName.STATE_STORE.matches(work.client()));
   }
 
-  private static Stream<String> callsOn(Method method, String field) {
-    return TreeWalk.find(Expression.Call.class, method)
-        .filter(call -> call.scope().filter(it -> Buffers.names(it, field)).isPresent())
+  private static Stream<String> callsOn(MethodSymbol method, FieldReads store) {
+    return TreeWalk.find(Expression.Call.class, method.declaration())
+        .filter(call -> method.part(call).receiver().filter(store::include).isPresent())
         .map(Expression.Call::name);
   }
 }

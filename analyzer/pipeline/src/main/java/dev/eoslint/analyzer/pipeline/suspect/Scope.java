@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.pipeline.suspect;
 
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TypeName;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
@@ -9,6 +8,7 @@ import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -65,18 +65,6 @@ record Scope(
     locals.put(variable.name(), holdsRecords(written) ? typed.with(Operand.Trait.DATA) : typed);
   }
 
-  /** Forgets the variables of a block that hide a field, whose name means the field again. */
-  void leave(Statement.Block block) {
-    for (Statement statement : block.statements()) {
-      if (statement instanceof Statement.LocalVariables declared) {
-        declared.variables().stream()
-            .map(Variable::name)
-            .filter(name -> type.fieldInScope(name).isPresent())
-            .forEach(locals::remove);
-      }
-    }
-  }
-
   private static boolean holdsRecords(TypeName type) {
     return LibraryName.RECORD_TYPE.matches(type.simpleName())
         || type.arguments().stream().anyMatch(Scope::holdsRecords);
@@ -84,7 +72,7 @@ record Scope(
 
   /** Adds to what a local variable may hold, as when a statement or a builder is filled. */
   void fill(Expression target, Operand value) {
-    if (target instanceof Expression.Name name) {
+    if (target instanceof Expression.Name name && isLocal(name)) {
       locals.computeIfPresent(name.identifier(), (same, known) -> known.or(value));
     }
   }
@@ -100,23 +88,40 @@ record Scope(
     }
   }
 
-  Operand name(String name) {
-    Operand local = locals.get(name);
-    return local != null
-        ? local
-        : type.fieldInScope(name)
-            .map(field -> field(self, field))
-            .or(() -> className(name))
-            .orElse(Operand.UNKNOWN);
+  /**
+   * Returns whether a name means one of {@link #locals}, which keep the variables of closed blocks
+   * too.
+   */
+  boolean isLocal(Expression.Name name) {
+    return locals.containsKey(name.identifier())
+        && new TypedExpression(name, type).field().isEmpty();
+  }
+
+  Operand local(String name) {
+    return locals.getOrDefault(name, Operand.UNKNOWN);
+  }
+
+  Operand name(Expression.Name name) {
+    return new TypedExpression(name, type)
+        .field()
+        .map(field -> field(self, field))
+        .or(() -> Optional.ofNullable(locals.get(name.identifier())))
+        .or(() -> className(name.identifier()))
+        .orElse(Operand.UNKNOWN);
   }
 
   Operand select(Operand owner, Expression.Select select) {
     return owner
         .type()
         .flatMap(JavaType::symbol)
-        .flatMap(declaring -> declaring.field(select.name()))
+        .flatMap(new TypedExpression(select, type)::fieldIn)
         .map(field -> field(owner, field))
-        .or(() -> qualifiedName(select).flatMap(this::className))
+        .or(
+            () ->
+                select
+                    .dottedName()
+                    .filter(any -> owner.is(Operand.Trait.CLASS) || owner.equals(Operand.UNKNOWN))
+                    .flatMap(this::className))
         .orElseGet(() -> Operand.from(List.of(owner)));
   }
 
@@ -131,15 +136,6 @@ record Scope(
     String last = written.substring(written.lastIndexOf('.') + 1);
     return Character.isUpperCase(last.charAt(0)) && !last.equals(last.toUpperCase(Locale.ROOT))
         ? Optional.of(Operand.of(Operand.Trait.CLASS).typed(type.resolveName(written)))
-        : Optional.empty();
-  }
-
-  private Optional<String> qualifiedName(Expression code) {
-    if (code instanceof Expression.Select select) {
-      return qualifiedName(select.scope()).map(start -> start + "." + select.name());
-    }
-    return code instanceof Expression.Name name && !locals.containsKey(name.identifier())
-        ? Optional.of(name.identifier())
         : Optional.empty();
   }
 }

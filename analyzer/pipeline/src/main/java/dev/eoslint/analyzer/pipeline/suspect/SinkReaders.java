@@ -29,11 +29,11 @@ final class SinkReaders {
   boolean mayWait;
 
   SinkReaders(FieldSymbol sink) {
-    String name = sink.declaration().name();
+    FieldReads reads = new FieldReads(sink);
     boolean read = false;
-    for (MethodSymbol user : Buffers.usersOf(sink.owner(), name)) {
+    for (MethodSymbol user : reads.users()) {
       for (Expression.Call flux : callsIn(user).filter(it -> it.name().equals("asFlux")).toList()) {
-        if (flux.scope().filter(on -> Buffers.names(on, name)).isPresent()) {
+        if (user.part(flux).receiver().filter(reads::include).isPresent()) {
           read = true;
           follow(flux, user, 3);
         }
@@ -54,10 +54,9 @@ final class SinkReaders {
         follow(next.get(), in, layers);
       }
     } else if (layers > 0 && isGetterOf(flux, in)) {
-      String name = in.declaration().name();
-      for (MethodSymbol user : Buffers.usersOf(in.owner(), name)) {
+      for (MethodSymbol user : Buffers.callersOf(in).toList()) {
         callsIn(user)
-            .filter(it -> it.name().equals(name))
+            .filter(it -> user.part(it).mayCall(in))
             .forEach(it -> follow(it, user, layers - 1));
       }
     } else {

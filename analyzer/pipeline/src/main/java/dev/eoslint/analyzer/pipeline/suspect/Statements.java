@@ -52,7 +52,7 @@ final class Statements {
     Expressions expressions = pass.expressions;
     if (statement instanceof Statement.Block block) {
       walkAll(block.statements(), scope);
-      scope.leave(block);
+
     } else if (statement instanceof Statement.ExpressionStatement only) {
       expressions.drop(only.expression(), scope);
     } else if (statement instanceof Statement.LocalVariables locals) {
@@ -162,7 +162,7 @@ final class Statements {
     Operand elements = valueOf(loop.iterable(), scope);
     loop.element().ifPresent(element -> scope.declare(element, Expressions.elementOf(elements)));
     handlers.within(loop, () -> perhaps(List.of(loop.body()), scope));
-    if (loop.element().filter(it -> scope.name(it.name()).is(Operand.Trait.OUTCOME)).isPresent()) {
+    if (loop.element().filter(it -> scope.local(it.name()).is(Operand.Trait.OUTCOME)).isPresent()) {
       loop.iterable().ifPresent(scope::mark);
     }
     loop.updates().forEach(update -> pass.expressions.drop(update, scope));

@@ -319,7 +319,7 @@ public final class SuspectPass {
     body.run();
     running.remove(code);
     for (int index = 0; index < Math.min(parameters.size(), arguments.size()); index++) {
-      if (scope.name(parameters.get(index).name()).is(Trait.OUTCOME)
+      if (scope.local(parameters.get(index).name()).is(Trait.OUTCOME)
           && !arguments.get(index).is(Trait.OUTCOME)) {
         scope.summary().marked.add(index);
       }

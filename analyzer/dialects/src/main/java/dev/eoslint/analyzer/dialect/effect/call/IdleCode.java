@@ -82,8 +82,7 @@ public record IdleCode(HarmlessLibraries libraries, Optional<Catalogue> queries)
   private boolean isIdle(Expression code, TypeSymbol in, Set<MethodSymbol> seen) {
     if (code instanceof Expression.MethodReference reference) {
       return reference.name().equals("new")
-          || receiversOf(reference, Optional.of(reference.scope()), in)
-              .allMatch(type -> isIdle(type, reference.name(), seen));
+          || callsIdleCode(new TypedExpression(code, in), reference.name(), seen);
     }
     if (!(code instanceof Expression.Call call) || call.name().equals(GET_BEAN)) {
       return true;
@@ -92,10 +91,14 @@ public record IdleCode(HarmlessLibraries libraries, Optional<Catalogue> queries)
       return false;
     }
     return call.scope().filter(scope -> isFunctionInVariable(scope, in)).isPresent()
-        || receiversOf(call, call.scope(), in).allMatch(type -> isIdle(type, call.name(), seen));
+        || callsIdleCode(new TypedExpression(code, in), call.name(), seen);
   }
 
-  private boolean isIdle(JavaType type, String name, Set<MethodSymbol> seen) {
+  private boolean callsIdleCode(TypedExpression call, String name, Set<MethodSymbol> seen) {
+    return receiversOf(call).allMatch(type -> isIdle(type, call, name, seen));
+  }
+
+  private boolean isIdle(JavaType type, TypedExpression call, String name, Set<MethodSymbol> seen) {
     if (queries.filter(tables -> QueryMethods.includes(type, name, tables)).isPresent()) {
       return true;
     } else if (type.symbol().isEmpty()) {
@@ -111,7 +114,7 @@ public record IdleCode(HarmlessLibraries libraries, Optional<Catalogue> queries)
     if (symbol.declaration().kind() == TypeDeclaration.Kind.ANNOTATION) {
       return true;
     }
-    List<MethodSymbol> methods = methodsNamed(name, symbol);
+    List<MethodSymbol> methods = call.calleesOn(symbol);
     return methods.isEmpty()
         ? name.startsWith("get") || symbol.superTypeNames().stream().allMatch(libraries::contains)
         : methods.stream().allMatch(method -> isIdle(method, seen));
@@ -158,21 +161,25 @@ public record IdleCode(HarmlessLibraries libraries, Optional<Catalogue> queries)
    * Returns the types that a call may be made on; none for a later link of a library's chain, which
    * is judged by its first.
    */
-  private Stream<JavaType> receiversOf(Expression call, Optional<Expression> scope, TypeSymbol in) {
-    if (CallStack.isOnSelf(call)) {
-      return Stream.iterate(
-              Optional.of(in), Optional::isPresent, type -> type.flatMap(TypeSymbol::outer))
-          .map(type -> JavaType.of(type.orElseThrow()));
+  private Stream<JavaType> receiversOf(TypedExpression call) {
+    TypeSymbol in = call.in();
+    if (CallStack.isOnSelf(call.expression())) {
+      // A static import leads out of the classes around the call.
+      return Stream.concat(
+              Stream.iterate(
+                      Optional.of(in), Optional::isPresent, type -> type.flatMap(TypeSymbol::outer))
+                  .map(Optional::orElseThrow),
+              call.callees().stream().map(MethodSymbol::owner))
+          .map(JavaType::of);
     }
-    return scope
+    return call
+        .receiver()
         .flatMap(
             receiver ->
-                receiver instanceof Expression.TypeExpression written
-                    ? typeOrFieldOf(written, in)
-                    : new TypedExpression(receiver, in)
-                        .type()
-                        .or(() -> classAskedBy(receiver, in))
-                        .or(() -> viewGivenBy(receiver, in)))
+                receiver
+                    .type()
+                    .or(() -> classAskedBy(receiver.expression(), in))
+                    .or(() -> viewGivenBy(receiver.expression(), in)))
         .stream();
   }
 
@@ -203,13 +210,6 @@ public record IdleCode(HarmlessLibraries libraries, Optional<Catalogue> queries)
             .flatMap(client -> new TypedExpression(client, in).type())
             .flatMap(client -> QueryMethods.viewOf(client, call.name(), queries.get()))
         : Optional.empty();
-  }
-
-  /** Returns the type before {@code ::}, where the parser cannot tell a variable from a class. */
-  private static Optional<JavaType> typeOrFieldOf(
-      Expression.TypeExpression written, TypeSymbol in) {
-    return new TypedExpression(new Expression.Name(written.site(), written.type().name()), in)
-        .type();
   }
 
   private static List<MethodSymbol> methodsNamed(String name, TypeSymbol type) {

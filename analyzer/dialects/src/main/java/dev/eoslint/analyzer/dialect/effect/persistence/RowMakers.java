@@ -15,7 +15,6 @@ import dev.eoslint.analyzer.symbols.TypeSymbol;
 import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -37,8 +36,16 @@ record RowMakers(TypeSymbol entity, Store table, Invocation save) {
     Stream<SourceFile> files =
         Stream.concat(Stream.of(entity), save.type().flatMap(JavaType::symbol).stream())
             .flatMap(type -> project().filesReferringTo(type, file -> true).stream());
-    return uses(
-            files, RowMakers::saves, type -> type.name().equals(save.typeName()) || stores(type))
+    return files
+            .distinct()
+            .flatMap(file -> project().typesIn(file).stream())
+            .flatMap(
+                type ->
+                    TreeWalk.find(Expression.class, type.declaration())
+                        .filter(code -> maySave(new TypedExpression(code, type))))
+            .map(Expression::site)
+            .distinct()
+            .count()
         <= 1;
   }
 
@@ -54,48 +61,34 @@ record RowMakers(TypeSymbol entity, Store table, Invocation save) {
         .anyMatch(argument -> argument.name().equals(JavaType.of(entity).name()));
   }
 
-  /** Another caller of a shared method may pass an object without an id. */
+  /** Returns whether another caller of a method may pass an object without an id. */
   private boolean hasSeveralCallers(MethodSymbol method) {
-    String name = method.declaration().name();
-    TypeSymbol owner = method.owner();
-    return uses(
-            project().filesContaining(name).stream(),
-            name::equals,
-            type ->
-                type.name().equals(JavaType.of(owner).name())
-                    || owner.superTypeNames().contains(type.name())
-                    || type.symbol().filter(own -> own.lineage().contains(owner)).isPresent())
+    return method
+            .callsIn(project().filesContaining(method.declaration().name()))
+            .map(call -> call.expression().site())
+            .distinct()
+            .count()
         > 1;
   }
 
   /**
-   * Counts the calls of and references to methods of some names, except on fields whose type is
-   * another one of the project than those that {@code receiver} accepts.
+   * Returns whether a call or method reference saves, unless it is on a field that holds another
+   * repository of the project.
    */
-  private long uses(
-      Stream<SourceFile> files, Predicate<String> name, Predicate<JavaType> receiver) {
-    return files
-        .distinct()
-        .flatMap(file -> project().typesIn(file).stream())
-        .flatMap(
-            type ->
-                Stream.concat(
-                    TreeWalk.find(Expression.Call.class, type.declaration())
-                        .filter(call -> name.test(call.name()))
-                        .filter(
-                            call ->
-                                new TypedExpression(call, type)
-                                    .receiver()
-                                    .flatMap(TypedExpression::ownField)
-                                    .filter(field -> field.type().symbol().isPresent())
-                                    .map(field -> receiver.test(field.type()))
-                                    .orElse(true))
-                        .map(Expression.Call::site),
-                    TreeWalk.find(Expression.MethodReference.class, type.declaration())
-                        .filter(reference -> name.test(reference.name()))
-                        .map(Expression.MethodReference::site)))
-        .distinct()
-        .count();
+  private boolean maySave(TypedExpression code) {
+    return (code.expression() instanceof Expression.Call call
+            ? saves(call.name())
+            : code.expression() instanceof Expression.MethodReference reference
+                && saves(reference.name()))
+        && code.receiver()
+            .flatMap(TypedExpression::ownField)
+            .map(TypeSymbol.FieldSymbol::type)
+            .filter(
+                type ->
+                    type.symbol().isPresent()
+                        && !type.name().equals(save.typeName())
+                        && !stores(type))
+            .isEmpty();
   }
 
   /** Returns whether a file has another entity that may save this one along with itself. */

@@ -54,14 +54,16 @@ final class PollRound {
   private void add(Part part) {
     if (parts.stream().noneMatch(known -> known.code().site().equals(part.code().site()))) {
       parts.add(part);
-      TreeWalk.find(Expression.Call.class, part.code()).flatMap(this::bodiesOf).forEach(this::add);
+      TreeWalk.find(Expression.Call.class, part.code())
+          .flatMap(call -> bodiesOf(call, part))
+          .forEach(this::add);
     }
   }
 
-  private Stream<Part> bodiesOf(Expression.Call call) {
+  private Stream<Part> bodiesOf(Expression.Call call, Part around) {
     return origins
         .slices()
-        .targetsOf(call)
+        .targetsOf(new TypedExpression(call, around.in()))
         .flatMap(
             method ->
                 method.declaration().body().map(body -> new Part(body, method.owner())).stream());
@@ -86,7 +88,7 @@ final class PollRound {
     if (part.code() instanceof Statement.ExpressionStatement statement
         && statement.expression() instanceof Expression.Call call) {
       found.add(new TypedExpression(call, part.in()));
-      bodiesOf(call).forEach(inner::add);
+      bodiesOf(call, part).forEach(inner::add);
       if (call.name().equals("forEach") && !isOverRecords(call.scope(), part)) {
         call.arguments().stream()
             .flatMap(

@@ -137,12 +137,15 @@ public final class NextRequests {
     List<FieldSymbol> holders = holdersOf(end).toList();
     return Syntax.handlersAround(caught.handler(), method.get())
         .filter(handler -> handler.site().equals(caught.handler()))
-        .flatMap(handler -> ChangedVariables.in(handler.body(), type).stream())
+        .flatMap(handler -> ChangedVariables.usesIn(handler.body(), type).stream())
         .allMatch(
-            name ->
-                type.fieldInScope(name)
+            use ->
+                use.field()
                     .map(holders::contains)
-                    .orElseGet(() -> type.resolveName(name).flatMap(JavaType::symbol).isEmpty()));
+                    .orElseGet(
+                        () ->
+                            use.local().isPresent()
+                                || use.type().flatMap(JavaType::symbol).isEmpty()));
   }
 
   /** Returns the fields through which the producer is reached. */

@@ -2,14 +2,11 @@ package dev.eoslint.analyzer.dialect.spring.bean;
 
 import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
 import dev.eoslint.analyzer.ir.Annotation;
-import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.symbols.JavaProject;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
-import dev.eoslint.analyzer.symbols.TypeSymbol;
 import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.HashMap;
 import java.util.List;
@@ -99,37 +96,11 @@ final class UnusedFactories {
     // A caller need not name the class, as in context.wiring().producer(), so all files count.
     List<SourceFile> files =
         project.filesContaining(name).stream().filter(file -> !file.isInLibrary()).toList();
-    return files.stream()
-        .flatMap(file -> project.typesIn(file).stream())
-        .noneMatch(type -> hasLiveCall(type, method));
+    return method.callsIn(files).allMatch(call -> isInUnused(call, method));
   }
 
-  private boolean hasLiveCall(TypeSymbol type, MethodSymbol callee) {
-    return TreeWalk.find(Expression.class, type.declaration())
-        .filter(code -> mayCall(code, type, callee))
-        .map(Expression::site)
-        .filter(
-            call ->
-                type.declaration().memberTypes().stream()
-                    .noneMatch(member -> member.site().contains(call)))
-        .anyMatch(
-            call ->
-                type.declaredMethods(user -> user.site().contains(call))
-                    .noneMatch(user -> user.equals(callee) || contains(user)));
-  }
-
-  /** A call without a receiver means a namesake of the caller's own class, if that has one. */
-  private static boolean mayCall(Expression code, TypeSymbol in, MethodSymbol callee) {
-    String name = callee.declaration().name();
-    if (code instanceof Expression.Call call && call.name().equals(name)) {
-      int count = call.arguments().size();
-      return callee.declaration().accepts(count)
-          && (call.scope().isPresent()
-              || new TypedExpression(call, in).ownCallees().isEmpty()
-              || in.lineage().contains(callee.owner())
-              || callee.owner().lineage().contains(in));
-    }
-    return code instanceof Expression.MethodReference reference && reference.name().equals(name);
+  private boolean isInUnused(TypedExpression call, MethodSymbol callee) {
+    return call.method().filter(user -> user.equals(callee) || contains(user)).isPresent();
   }
 
   private static boolean isFactory(MethodSymbol method) {

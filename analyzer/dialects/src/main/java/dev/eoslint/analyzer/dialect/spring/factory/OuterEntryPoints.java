@@ -90,11 +90,10 @@ record OuterEntryPoints(SpringBeans beans) {
    */
   private static boolean calls(MethodSymbol caller, MethodSymbol service) {
     return TreeWalk.find(Expression.Call.class, caller.declaration())
-        .filter(call -> call.name().equals(service.declaration().name()))
         .filter(
             call ->
-                caller.part(call).callees().only().isPresent()
-                    && service.declaration().accepts(call.arguments().size()))
+                caller.part(call).mayCall(service)
+                    && caller.part(call).callees().only().isPresent())
         .filter(call -> call.arguments().stream().noneMatch(Expression.Literal.class::isInstance))
         .filter(
             call ->

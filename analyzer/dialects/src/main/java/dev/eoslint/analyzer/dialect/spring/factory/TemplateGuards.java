@@ -50,7 +50,7 @@ record TemplateGuards(SpringBeans beans) {
                                 .anyMatch(
                                     asked ->
                                         !isOnlyLogged(asked, type)
-                                            && reaches(query, asked, type.declaration(), frame))));
+                                            && reaches(query, asked, type, frame))));
   }
 
   private static Stream<Expression> uses(String method, TypeDeclaration type) {
@@ -66,20 +66,16 @@ record TemplateGuards(SpringBeans beans) {
    * Returns whether an answer may get to a frame. A method that sends asks for itself, and so does
    * one that asks about its own thread and returns no flag.
    */
-  private static boolean reaches(String query, Site asked, TypeDeclaration type, Frame frame) {
+  private static boolean reaches(String query, Site asked, TypeSymbol type, Frame frame) {
     return frame.entered().stream().anyMatch(method -> method.declaration().site().contains(asked))
-        || type.methods().stream()
-            .filter(method -> method.site().contains(asked))
+        || type.declaredMethods(method -> method.site().contains(asked))
             .allMatch(
                 method ->
-                    Collections.disjoint(CalledNames.in(method), SENDS)
+                    Collections.disjoint(CalledNames.in(method.declaration()), SENDS)
                         && (!OF_THREAD.contains(query)
                             || method.returnType().simpleName().equalsIgnoreCase("boolean")
                             || frame.entered().stream()
-                                .anyMatch(
-                                    caller ->
-                                        CalledNames.in(caller.declaration())
-                                            .contains(method.name()))));
+                                .anyMatch(caller -> caller.mayCall(method))));
   }
 
   private static boolean isOnlyLogged(Site asked, TypeSymbol symbol) {
