@@ -33,7 +33,7 @@ record GroupMetadataEdits(JavaCode code, JavaImports imports) {
         Patch.of(new TextEdit(group.get().site(), consumers.get(0).name() + ".groupMetadata()"))
             .with(unusedDeclaration(group.get()).stream().toList())
             .riskyIf(
-                !isOnPollingThread(site, MOST_CALLS),
+                !isOnPollingThread(group.get(), MOST_CALLS),
                 "Only the thread that polls may call groupMetadata(), and this may be another.");
     return Optional.of(imports.withoutUnused(patch));
   }
@@ -54,29 +54,30 @@ record GroupMetadataEdits(JavaCode code, JavaImports imports) {
                             && !imports.clashesWith(PACKAGE + name)));
   }
 
-  /** A lambda can use a local variable only if that is never assigned. */
+  /**
+   * Returns whether code at {@code site} can use a variable. A lambda can use a local only if that
+   * is never assigned.
+   */
   private boolean isCapturable(Variable consumer, Site site) {
-    boolean captured =
-        code.localsAt(site).anyMatch(consumer::equals)
-            && !bodyAround(site).contains(consumer.site());
-    return !captured
+    return bodyAround(site).contains(consumer.site())
         || code.all(Expression.Assignment.class)
-            .noneMatch(it -> it.target().lastName().equals(Optional.of(consumer.name())));
+            .map(it -> code.typed(it.target()))
+            .noneMatch(target -> target.names(consumer) && target.local().isPresent());
   }
 
   /** Removes a local variable that held nothing but the old argument. */
   private Optional<TextEdit> unusedDeclaration(Expression argument) {
-    if (!(argument instanceof Expression.Name name)) {
-      return Optional.empty();
-    }
-    Site method = code.methodAround(name.site()).map(Method::site).orElseGet(code::whole);
-    long uses = code.uses(name.identifier(), method);
-    return code.statements(Statement.LocalVariables.class)
-        .filter(locals -> uses == 1 && method.contains(locals.site()))
-        .filter(locals -> locals.variables().size() == 1)
-        .filter(locals -> locals.variables().get(0).name().equals(name.identifier()))
-        .filter(locals -> locals.variables().get(0).initialiser().filter(this::isGroup).isPresent())
-        .findFirst()
+    return code.typed(argument)
+        .local()
+        .filter(
+            local ->
+                local.uses().count() == 1
+                    && local.declaration().initialiser().filter(this::isGroup).isPresent())
+        .flatMap(
+            local ->
+                code.statements(Statement.LocalVariables.class)
+                    .filter(locals -> locals.variables().equals(List.of(local.declaration())))
+                    .findFirst())
         .flatMap(locals -> code.text().removeLines(locals.site()));
   }
 
@@ -87,25 +88,26 @@ record GroupMetadataEdits(JavaCode code, JavaImports imports) {
             && creation.type().simpleName().equals("ConsumerGroupMetadata"));
   }
 
-  /** The code polls itself, or all calls of it in this file are on the polling thread. */
-  private boolean isOnPollingThread(Site site, int calls) {
-    Site body = bodyAround(site);
-    if (callsOf("poll").anyMatch(poll -> bodyAround(poll).equals(body))) {
+  /**
+   * Returns whether the code around an expression polls itself, or all calls of it in this file are
+   * on the polling thread.
+   */
+  private boolean isOnPollingThread(Expression use, int calls) {
+    Site body = bodyAround(use.site());
+    if (code.all(Expression.Call.class)
+        .anyMatch(call -> call.name().equals("poll") && bodyAround(call.site()).equals(body))) {
       return true;
     }
-    List<Site> callers =
-        code.methodAround(site).filter(method -> method.site().equals(body)).stream()
-            .flatMap(method -> callsOf(method.name()))
+    List<Expression.Call> callers =
+        code.typed(use).method().filter(method -> method.declaration().site().equals(body)).stream()
+            .flatMap(
+                method ->
+                    code.all(Expression.Call.class)
+                        .filter(call -> code.typed(call).mayCall(method)))
             .toList();
     return calls > 0
         && !callers.isEmpty()
         && callers.stream().allMatch(caller -> isOnPollingThread(caller, calls - 1));
-  }
-
-  private Stream<Site> callsOf(String method) {
-    return code.all(Expression.Call.class)
-        .filter(call -> call.name().equals(method))
-        .map(Expression::site);
   }
 
   /** Returns the innermost lambda or method around {@code site}. */

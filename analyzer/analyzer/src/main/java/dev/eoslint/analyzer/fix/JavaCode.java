@@ -11,6 +11,8 @@ import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.SourceText;
+import dev.eoslint.analyzer.symbols.JavaProject;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -26,11 +28,13 @@ final class JavaCode {
 
   private final EditableText text;
   private final JavaFile file;
+  private final JavaProject project;
   private final List<Statement> statements = new ArrayList<>();
   private final List<Expression> expressions = new ArrayList<>();
   private final List<TypeDeclaration> types = new ArrayList<>();
 
-  private JavaCode(SourceText source, JavaFile file) {
+  private JavaCode(SourceText source, JavaFile file, JavaProject project) {
+    this.project = project;
     this.text = new EditableText(source);
     this.file = file;
     TreeWalk walk = new TreeWalk(statements::add, expressions::add);
@@ -40,10 +44,10 @@ final class JavaCode {
     statements(Statement.LocalType.class).forEach(local -> addType(local.declaration()));
   }
 
-  static Optional<JavaCode> parse(SourceText source) {
+  static Optional<JavaCode> parse(SourceText source, JavaProject project) {
     ParsedJava parsed = new JavaFileParser().parse(source);
     return parsed.notices().isEmpty()
-        ? Optional.of(new JavaCode(source, parsed.file()))
+        ? Optional.of(new JavaCode(source, parsed.file(), project))
         : Optional.empty();
   }
 
@@ -92,6 +96,16 @@ final class JavaCode {
         .max(Comparator.comparing(Method::site));
   }
 
+  /** Returns an expression of this file together with its class. */
+  TypedExpression typed(Expression code) {
+    TypeDeclaration around =
+        file.types().stream()
+            .filter(type -> type.site().contains(code.site()))
+            .findFirst()
+            .orElseThrow();
+    return new TypedExpression(code, project.topLevel(file, around));
+  }
+
   /** Returns all fields and local variables. */
   Stream<Variable> variables() {
     return Stream.concat(
@@ -100,7 +114,7 @@ final class JavaCode {
   }
 
   /** Returns the local variables that are in scope at {@code site}. */
-  Stream<Variable> localsAt(Site site) {
+  private Stream<Variable> localsAt(Site site) {
     Stream<Statement> inBlocks =
         statements(Statement.Block.class)
             .filter(block -> block.site().contains(site))
@@ -160,11 +174,9 @@ final class JavaCode {
         .count();
   }
 
-  /** Returns how many expressions in {@code scope} name {@code identifier}. */
-  long uses(String identifier, Site scope) {
-    return expressions.stream()
-        .filter(it -> scope.contains(it.site()) && it.lastName().equals(Optional.of(identifier)))
-        .count();
+  /** Returns the expressions that may name a variable. */
+  Stream<Expression> uses(Variable variable) {
+    return expressions.stream().filter(it -> typed(it).mayName(variable));
   }
 
   Site whole() {

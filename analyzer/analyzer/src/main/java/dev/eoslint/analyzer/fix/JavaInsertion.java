@@ -3,10 +3,10 @@ package dev.eoslint.analyzer.fix;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.Statement;
-import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Change;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -104,7 +104,7 @@ record JavaInsertion(
       for (Statement statement : block.statements()) {
         if (statement instanceof Statement.ExpressionStatement put
             && put.expression().site().equals(call.site())
-            && alwaysRuns(block, map.get())) {
+            && alwaysRuns(block, call)) {
           return Optional.of(Patch.of(after(put.site(), added)).withRisk(riskOf(call, map.get())));
         }
       }
@@ -126,10 +126,12 @@ record JavaInsertion(
   }
 
   /** The model does not call a key conditional that every branch sets. */
-  private boolean alwaysRuns(Statement.Block block, String map) {
-    Site inside = block.statements().get(block.statements().size() - 1).site();
+  private boolean alwaysRuns(Statement.Block block, Expression.Call put) {
     Optional<Site> declared =
-        code.localsAt(inside).filter(it -> it.name().equals(map)).map(Variable::site).findFirst();
+        code.typed(put)
+            .receiver()
+            .flatMap(TypedExpression::local)
+            .map(map -> map.declaration().site());
     return Stream.of(
             code.statements(Statement.If.class).map(Statement::site),
             code.statements(Statement.Loop.class).map(Statement::site),

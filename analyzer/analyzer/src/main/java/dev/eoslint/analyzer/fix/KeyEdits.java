@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.VariableSymbol;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -65,9 +66,10 @@ record KeyEdits(ParsedFiles files, Bystanders bystanders) {
   }
 
   private static Optional<Variable> constant(Expression key, JavaCode code) {
-    return code.variablesAt(key.site()).stream()
-        .filter(it -> key instanceof Expression.Name name && name.identifier().equals(it.name()))
-        .findFirst();
+    return code.typed(key)
+        .variable()
+        .map(VariableSymbol::declaration)
+        .filter(it -> key instanceof Expression.Name && code.whole().contains(it.site()));
   }
 
   /** A prefix stays. A key that has escapes is not found. */

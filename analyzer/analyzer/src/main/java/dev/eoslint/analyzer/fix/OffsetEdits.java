@@ -1,9 +1,11 @@
 package dev.eoslint.analyzer.fix;
 
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.Method;
-import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.LocalSymbol;
+import dev.eoslint.analyzer.symbols.StepBack;
+import dev.eoslint.analyzer.symbols.TypedExpression;
+import java.util.List;
 import java.util.Optional;
 
 /** Makes the offset of a record that of the next one. */
@@ -22,30 +24,25 @@ final class OffsetEdits {
                         "On other paths the value may already be the next offset."));
   }
 
+  /**
+   * Returns whether a value is a record's offset, or a local variable that only gets those after
+   * its first number.
+   */
   private static boolean isAlwaysOfRecord(Expression offset, JavaCode code) {
-    if (!(offset instanceof Expression.Name name)) {
+    LocalSymbol local = code.typed(offset).local().orElse(null);
+    if (local == null) {
       return isOfRecord(offset);
     }
-    Optional<Variable> local =
-        code.localsAt(name.site()).filter(it -> it.name().equals(name.identifier())).findFirst();
-    Optional<Method> method = code.methodAround(name.site());
-    if (local.isEmpty() || method.isEmpty()) {
-      return false;
-    }
-    return local.get().initialiser().stream().allMatch(it -> isOfRecord(it) || isNumber(it))
-        && code.all(Expression.class)
-            .filter(expression -> method.get().site().contains(expression.site()))
-            .noneMatch(expression -> computes(expression, name.identifier()));
-  }
-
-  /** Returns whether the expression gives the variable anything but the offset of a record. */
-  private static boolean computes(Expression expression, String variable) {
-    if (expression instanceof Expression.Assignment assignment) {
-      return assignment.target().lastName().equals(Optional.of(variable))
-          && !(assignment.operator().equals("=") && isOfRecord(assignment.value()));
-    }
-    return expression instanceof Expression.Unary unary
-        && unary.operand().lastName().equals(Optional.of(variable));
+    List<Expression> values =
+        StepBack.toValues(local).stream().map(TypedExpression::expression).toList();
+    return local.index() < 0
+        && !values.isEmpty()
+        && values.stream()
+            .allMatch(
+                it ->
+                    isOfRecord(it)
+                        || (isNumber(it)
+                            && local.declaration().initialiser().equals(Optional.of(it))));
   }
 
   private static boolean isOfRecord(Expression expression) {

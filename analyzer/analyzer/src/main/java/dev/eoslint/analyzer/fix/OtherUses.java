@@ -2,10 +2,11 @@ package dev.eoslint.analyzer.fix;
 
 import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.Method;
-import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.LocalSymbol;
+import dev.eoslint.analyzer.symbols.StepBack;
+import dev.eoslint.analyzer.symbols.VariableSymbol;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -81,28 +82,30 @@ record OtherUses(ParsedFiles files, Bystanders bystanders, Setting setting) {
 
   /** Returns a use of the variable or getter in {@code entry} that is not for the same key. */
   private Optional<Site> otherUse(JavaEntry entry) {
-    Optional<JavaCode> code = files.java(entry.site());
-    if (code.isEmpty()) {
-      return Optional.empty();
-    }
-    Optional<String> name = unconverted(entry.value()).lastName();
-    Optional<Variable> variable =
-        code.get().variablesAt(entry.site()).stream()
-            .filter(it -> name.equals(Optional.of(it.name())))
-            .findFirst();
-    if (variable.isEmpty()) {
+    JavaCode code = files.java(entry.site()).orElseThrow();
+    VariableSymbol variable =
+        code.typed(unconverted(entry.value()))
+            .variable()
+            .filter(it -> code.whole().contains(it.declaration().site()))
+            .orElse(null);
+    if (variable == null) {
       return getter(entry).flatMap(this::otherCall);
     }
-    String own = variable.get().name();
-    Optional<Site> method = code.get().methodAround(variable.get().site()).map(Method::site);
-    Site scope = method.orElseGet(code.get()::whole);
-    return code.get()
-        .all(Expression.class)
-        .filter(it -> scope.contains(it.site()) && it.lastName().equals(name))
-        .filter(it -> !isStored(code.get(), it, own) && !isForKey(code.get(), it))
+    // The parameter in "this.name = name" holds the value too.
+    return Stream.concat(
+            Stream.of(variable),
+            StepBack.toValues(variable).stream()
+                .flatMap(value -> value.local().stream())
+                .filter(any -> !(variable instanceof LocalSymbol)))
+        .flatMap(holder -> code.uses(holder.declaration()))
+        .filter(use -> !isStored(code, use, variable) && !isForKey(code, use))
         .map(Expression::site)
         .findFirst()
-        .or(() -> method.isPresent() ? Optional.empty() : otherCall(getterOf(own)));
+        .or(
+            () ->
+                variable instanceof LocalSymbol
+                    ? Optional.empty()
+                    : otherCall(getterOf(variable.declaration().name())));
   }
 
   private Optional<Site> otherCall(String getter) {
@@ -124,9 +127,9 @@ record OtherUses(ParsedFiles files, Bystanders bystanders, Setting setting) {
   }
 
   /** Returns whether {@code use} is a side of {@code this.name = name}. */
-  private static boolean isStored(JavaCode code, Expression use, String name) {
+  private static boolean isStored(JavaCode code, Expression use, VariableSymbol variable) {
     return code.around(use.site(), Expression.Assignment.class)
-        .filter(it -> it.target().lastName().equals(Optional.of(name)))
+        .filter(it -> code.typed(it.target()).mayName(variable.declaration()))
         .isPresent();
   }
 

@@ -1,7 +1,7 @@
 package dev.eoslint.analyzer.fix;
 
 import dev.eoslint.analyzer.config.ConfigReaders;
-import dev.eoslint.analyzer.ir.Method;
+import dev.eoslint.analyzer.frontend.java.JavaFrontend;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.kafka.ConfigConstants;
 import dev.eoslint.analyzer.model.Site;
@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceText;
 import dev.eoslint.analyzer.source.SourceTree;
+import dev.eoslint.analyzer.symbols.JavaProject;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,12 +22,14 @@ final class ParsedFiles {
 
   private final SourceTree sources;
   private final PropertyUses propertyUses;
+  private final JavaProject project;
   private final Map<String, Optional<JavaCode>> code = new HashMap<>();
   private final Map<String, Optional<ConfigText>> configs = new HashMap<>();
   private final Deferred<ConfigConstants> constants = new Deferred<>(ConfigConstants::load);
 
   ParsedFiles(SourceTree sources) {
     this.sources = sources;
+    this.project = new JavaProject(sources, new JavaFrontend(sources), name -> false);
     this.propertyUses = new PropertyUses(sources);
   }
 
@@ -38,7 +41,7 @@ final class ParsedFiles {
             sources
                 .file(path)
                 .filter(file -> file.kind() == FileKind.JAVA)
-                .flatMap(file -> JavaCode.parse(sources.text(file))));
+                .flatMap(file -> JavaCode.parse(sources.text(file), project)));
   }
 
   /** Returns the Java files that contain {@code word} and parse. */
@@ -70,9 +73,9 @@ final class ParsedFiles {
   /** Returns whether the code of the project reads a variable in one place only. */
   boolean isUsedOnce(Variable variable, JavaCode declaring) {
     String name = variable.name();
-    Optional<Site> method = declaring.methodAround(variable.site()).map(Method::site);
-    if (method.isPresent() || variable.modifiers().contains("private")) {
-      return declaring.uses(name, method.orElseGet(declaring::whole)) == 1;
+    if (declaring.methodAround(variable.site()).isPresent()
+        || variable.modifiers().contains("private")) {
+      return declaring.uses(variable).count() == 1;
     }
     List<SourceFile> mentioning =
         name.matches("\\w+") ? sources.javaFilesContaining(name) : List.of();
@@ -83,7 +86,7 @@ final class ParsedFiles {
     return mentioning.stream()
             .mapToLong(
                 file ->
-                    java(Site.startOf(file.path())).map(it -> it.uses(name, it.whole())).orElse(2L))
+                    java(Site.startOf(file.path())).map(it -> it.uses(variable).count()).orElse(2L))
             .sum()
         == 1;
   }

@@ -2,11 +2,12 @@ package dev.eoslint.analyzer.fix;
 
 import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
+import dev.eoslint.analyzer.symbols.LocalSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -148,7 +149,7 @@ record ValueEdits(ParsedFiles files, Bystanders bystanders) {
             .variables()
             .filter(it -> it.initialiser().filter(init -> init.site().contains(origin)).isPresent())
             .filter(
-                it -> entry.flatMap(own -> soleName(own.value())).equals(Optional.of(it.name())))
+                it -> entry.flatMap(this::operandOf).filter(name -> name.mayName(it)).isPresent())
             .findFirst();
     boolean inEntry = entry.filter(own -> own.value().site().contains(origin)).isPresent();
     if (inEntry || holder.isPresent() || entry.filter(ValueEdits::readsConstant).isPresent()) {
@@ -215,29 +216,32 @@ record ValueEdits(ParsedFiles files, Bystanders bystanders) {
   }
 
   private static boolean readsConstant(JavaEntry entry) {
-    return soleName(entry.value()).filter(JavaEntry::isConstantName).isPresent();
+    return soleName(entry.value()).lastName().filter(JavaEntry::isConstantName).isPresent();
   }
 
   /** Returns the name in {@code NAME}, {@code Type.NAME} or {@code String.valueOf(NAME)}. */
-  private static Optional<String> soleName(Expression value) {
+  private static Expression soleName(Expression value) {
     return value instanceof Expression.Call call
             && call.arguments().size() == 1
             && (call.name().equals("valueOf") || call.name().equals("toString"))
-        ? call.arguments().get(0).lastName()
-        : value.lastName();
+        ? call.arguments().get(0)
+        : value;
+  }
+
+  private Optional<TypedExpression> operandOf(JavaEntry entry) {
+    return files.java(entry.site()).map(code -> code.typed(soleName(entry.value())));
   }
 
   /** Returns whether the literal is an argument that the called method only puts into the map. */
   private boolean isSoleUseOfArgument(JavaEntry entry, JavaCode caller, Site literal) {
-    Optional<JavaCode> code = files.java(entry.site());
-    Optional<Method> method = code.flatMap(it -> it.methodAround(entry.site()));
-    Optional<String> name = soleName(entry.value());
-    return method.isPresent()
-        && name.isPresent()
-        && code.get().uses(name.get(), method.get().site()) == 1
-        && caller
-            .around(literal, Expression.Call.class)
-            .filter(call -> call.name().equals(method.get().name()))
-            .isPresent();
+    Optional<Site> method =
+        operandOf(entry)
+            .flatMap(TypedExpression::local)
+            .filter(local -> local.uses().count() == 1)
+            .flatMap(LocalSymbol::parameterOf)
+            .map(it -> it.declaration().site());
+    return caller.around(literal, Expression.Call.class).stream()
+        .flatMap(call -> caller.typed(call).callees().stream())
+        .anyMatch(callee -> method.equals(Optional.of(callee.declaration().site())));
   }
 }

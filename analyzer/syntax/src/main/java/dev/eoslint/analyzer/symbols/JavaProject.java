@@ -311,7 +311,8 @@ public final class JavaProject {
     return knownLibraryType.test(qualifiedName);
   }
 
-  TypeSymbol topLevel(JavaFile file, TypeDeclaration type) {
+  /** Returns the symbol of a top-level type, also for a tree that this project has not parsed. */
+  public TypeSymbol topLevel(JavaFile file, TypeDeclaration type) {
     return symbols.computeIfAbsent(
         type, declared -> new TypeSymbol(this, file, Optional.empty(), declared));
   }

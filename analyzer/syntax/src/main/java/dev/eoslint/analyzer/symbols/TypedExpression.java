@@ -92,7 +92,13 @@ public record TypedExpression(Expression expression, TypeSymbol in) {
 
   /** Returns whether it names a field, or has its name and is not known to mean anything else. */
   public boolean mayName(FieldSymbol field) {
-    return hasNameOf(field.declaration()) && variable().map(field::equals).orElse(true);
+    return mayName(field.declaration());
+  }
+
+  /** Returns the same for any variable, which may come from another parse of its file. */
+  public boolean mayName(Variable declaration) {
+    return hasNameOf(declaration)
+        && variable().stream().allMatch(own -> own.declaration().site().equals(declaration.site()));
   }
 
   private boolean hasNameOf(Variable declaration) {
