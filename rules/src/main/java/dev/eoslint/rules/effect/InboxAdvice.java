@@ -1,5 +1,6 @@
 package dev.eoslint.rules.effect;
 
+import dev.eoslint.analyzer.model.Claim;
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.EffectKind;
@@ -15,6 +16,7 @@ import dev.eoslint.analyzer.rule.Remedy.Snippet;
 import dev.eoslint.analyzer.rule.SettingsEntry;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -71,7 +73,11 @@ record InboxAdvice(EventKey key, KafkaApplication application) {
                             Optional.empty(),
                             known.inTransaction(),
                             known.manager()))
-            .flatMap(known -> new InboxCode(known).after("the call", key.ofMark(call)));
+            .flatMap(known -> new InboxCode(known).after("the call", key.ofMark(call)))
+            .map(
+                known ->
+                    withDropWarning(
+                        withOtherListeners(known, effect -> effect.site().equals(call.site()))));
     boolean swallowed =
         application
             .hazards(ProvenHarm.class)
@@ -95,7 +101,12 @@ record InboxAdvice(EventKey key, KafkaApplication application) {
                     key.subject(),
                     guarded,
                     sends ? " Keep Kafka sends outside that check." : ""))
-        .showing(code().map(code -> withOtherListeners(code.around(guarded, key.inEntry()))));
+        .showing(
+            code()
+                .map(
+                    code ->
+                        withOtherListeners(
+                            code.around(guarded, key.inEntry()), InboxAdvice::isDatabaseWrite)));
   }
 
   /** Returns the start of a sentence that says where the mark and the writes commit together. */
@@ -136,36 +147,67 @@ record InboxAdvice(EventKey key, KafkaApplication application) {
   }
 
   /**
-   * Names the other listeners that make one of the same writes, since a write has one finding for
-   * all of them.
+   * Names the other listeners that make one of these calls, since a call has one finding for all of
+   * them.
    */
-  private Snippet withOtherListeners(Snippet code) {
-    Set<Site> writes =
-        key.flow().stream().flatMap(InboxAdvice::unguardedWritesOf).collect(Collectors.toSet());
+  private Snippet withOtherListeners(Snippet code, Predicate<Effect> guarded) {
+    Set<Site> calls =
+        key.flow().stream()
+            .flatMap(flow -> unguardedCallsOf(flow, guarded))
+            .collect(Collectors.toSet());
     String others =
         application.flows().stream()
             .filter(
                 flow ->
-                    key.flow().filter(own -> own.entry().equals(flow.entry())).isEmpty()
-                        && unguardedWritesOf(flow).anyMatch(writes::contains))
+                    key.flow()
+                            .filter(
+                                own ->
+                                    own.entry().equals(flow.entry())
+                                        || own.commitsInTransaction()
+                                            != flow.commitsInTransaction())
+                            .isEmpty()
+                        && unguardedCallsOf(flow, guarded).anyMatch(calls::contains))
             .map(flow -> flow.origin().name())
             .distinct()
             .sorted()
             .collect(Collectors.joining(", "));
     return others.isEmpty()
         ? code
-        : new Snippet(code.language(), code.text() + "\n/* Do the same in " + others + " */");
+        : new Snippet(
+            code.language(),
+            code.text() + "\n/* Do the same, each with its own prefix, in " + others + " */");
   }
 
-  private static Stream<Site> unguardedWritesOf(Flow flow) {
+  /**
+   * Adds that a failed call is not tried for long. A transactional container has a finding of its
+   * own for that.
+   */
+  private Snippet withDropWarning(Snippet code) {
+    boolean drops =
+        key.flow()
+            .filter(
+                flow ->
+                    !flow.commitsInTransaction()
+                        && flow.claims().stream()
+                            .anyMatch(claim -> claim.fact() == Claim.Failure.RETRIED_THEN_SKIPPED))
+            .isPresent();
+    return drops
+        ? new Snippet(
+            code.language(),
+            code.text()
+                + "\n/* An outage that outlasts the retries drops the record: add a back-off and a dead-letter topic */")
+        : code;
+  }
+
+  private static Stream<Site> unguardedCallsOf(Flow flow, Predicate<Effect> wanted) {
     return flow.effects().stream()
         .map(Flow.SideEffect::effect)
-        .filter(
-            effect ->
-                effect.kind().domain() == FailureDomain.RELATIONAL_DATABASE
-                    && effect.isUnguarded()
-                    && flow.commitsInTransaction())
+        .filter(wanted.and(Effect::isUnguarded))
         .map(Effect::site);
+  }
+
+  private static boolean isDatabaseWrite(Effect effect) {
+    return effect.kind().domain() == FailureDomain.RELATIONAL_DATABASE;
   }
 
   /**

@@ -89,7 +89,8 @@ final class HarmAdvice {
   private Optional<String> ofSend(ProvenHarm harm) {
     // The cause is not the send if the code waits for it and then catches its failure.
     if (!harm.site().equals(harm.work())) {
-      return Optional.of("Let the failure of the send propagate.");
+      return Optional.of(
+          "Let the failure of the send propagate. If the caller may give up before Kafka is back, insert the record into an outbox table instead.");
     }
     return Optional.ofNullable(senderBySite.get(harm.work())).flatMap(HarmAdvice::howToWait);
   }
