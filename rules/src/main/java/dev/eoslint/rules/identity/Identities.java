@@ -1,6 +1,7 @@
 package dev.eoslint.rules.identity;
 
 import dev.eoslint.analyzer.model.ApplicationModule;
+import dev.eoslint.analyzer.model.Candidate;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Copies;
 import dev.eoslint.analyzer.model.Deployment;
@@ -10,7 +11,6 @@ import dev.eoslint.analyzer.model.Peers;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.Provenance;
 import dev.eoslint.analyzer.model.Service;
-import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.SettingResolver;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionalIdentity;
@@ -94,12 +94,18 @@ final class Identities {
 
     private boolean isUsedInProduction() {
       return configsWith(identity).findAny().isEmpty()
-          || Environments.inProduction(producer, Keys.TRANSACTIONAL_ID).stream()
-              .flatMap(config -> SettingResolver.possible(config, Keys.TRANSACTIONAL_ID).stream())
+          || SettingResolver.idsOf(producer, identity)
+              .filter(
+                  id ->
+                      Environments.inProduction(producer, Keys.TRANSACTIONAL_ID)
+                          .contains(id.config()))
               .anyMatch(
-                  setting ->
-                      setting.site().equals(identity.site())
-                          && setting.value().variables().containsAll(identity.value().variables()));
+                  id ->
+                      id.setting()
+                          .orElseThrow()
+                          .value()
+                          .variables()
+                          .containsAll(identity.value().variables()));
     }
 
     /** Returns whether every producer of one process that sets it so has the same identity. */
@@ -137,13 +143,7 @@ final class Identities {
     }
 
     private Stream<ClientConfig> configsWith(TransactionalIdentity id) {
-      return producer.configs().stream()
-          .filter(
-              config ->
-                  SettingResolver.possible(config, Keys.TRANSACTIONAL_ID)
-                      .map(Setting::site)
-                      .filter(id.site()::equals)
-                      .isPresent());
+      return SettingResolver.idsOf(producer, id).map(Candidate::config);
     }
 
     /** Returns whether all instances are workers of one job, which share the prefix by design. */

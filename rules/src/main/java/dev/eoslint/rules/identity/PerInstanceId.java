@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.rule.FixIntent;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.rules.setting.Keys;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The automatic fix for a constant id. It is never safe: only the user knows what names an
@@ -99,8 +100,8 @@ final class PerInstanceId {
 
   /** A suffix in the code would turn transactions on in that profile. */
   private static boolean isBlankInSomeProfile(Producer producer) {
-    return SettingResolver.possible(producer, Keys.TRANSACTIONAL_ID)
-        .anyMatch(id -> id.value().textByDefault().filter(String::isBlank).isPresent());
+    return SettingResolver.idsOf(producer).stream()
+        .anyMatch(id -> id.text().equals(Optional.of("")));
   }
 
   private static String risk(IdSuffix suffix) {

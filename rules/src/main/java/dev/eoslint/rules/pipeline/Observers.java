@@ -60,9 +60,14 @@ record Observers(KafkaApplication application) {
                         .allMatch(topic -> other.topics().stream().anyMatch(topic::sameMeaning)))
             .anyMatch(
                 other ->
-                    other.configs().stream()
-                        .map(config -> SettingResolver.possible(config, Keys.ISOLATION_LEVEL))
-                        .allMatch(level -> level.filter(Observers::asksForCommitted).isPresent()));
+                    new SettingResolver(application)
+                        .candidates(other, Keys.ISOLATION_LEVEL).stream()
+                            .allMatch(
+                                level ->
+                                    level
+                                        .setting()
+                                        .filter(Observers::asksForCommitted)
+                                        .isPresent()));
   }
 
   private static boolean asksForCommitted(Setting setting) {

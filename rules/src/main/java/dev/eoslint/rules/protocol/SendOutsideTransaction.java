@@ -18,7 +18,6 @@ import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.hazard.HazardText;
 import dev.eoslint.rules.hazard.SendProblems;
-import dev.eoslint.rules.setting.Keys;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -90,8 +89,7 @@ public final class SendOutsideTransaction implements Rule {
   }
 
   private static boolean isTransactional(Producer producer) {
-    return producer.configs().stream()
-        .allMatch(config -> SettingResolver.certain(config, Keys.TRANSACTIONAL_ID).isPresent());
+    return SettingResolver.idsOf(producer).stream().allMatch(TransactionalIds::isSet);
   }
 
   private static Problem problem(ProducerCall call) {

@@ -1,5 +1,7 @@
 package dev.eoslint.rules.protocol;
 
+import dev.eoslint.analyzer.model.Candidate;
+import dev.eoslint.analyzer.model.Candidate.Doubt;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.Setting;
@@ -17,13 +19,18 @@ final class TransactionalIds {
 
   /** Returns the setting of the id if every configuration certainly has one. */
   static Optional<Setting> certain(Producer producer) {
-    List<Setting> certain =
-        SettingResolver.possible(producer, Keys.TRANSACTIONAL_ID)
-            .filter(setting -> !setting.conditional() && isPresent(setting.value()))
-            .toList();
-    return certain.isEmpty() || certain.size() < producer.configs().size()
-        ? Optional.empty()
-        : Optional.of(certain.get(0));
+    List<Candidate> ids = SettingResolver.idsOf(producer);
+    return ids.get(0)
+        .setting()
+        .filter(
+            any ->
+                ids.stream()
+                    .allMatch(id -> isSet(id) && isPresent(id.setting().orElseThrow().value())));
+  }
+
+  /** Returns whether an id is set on all paths, whatever is known of its value. */
+  static boolean isSet(Candidate id) {
+    return id.setting().isPresent() && !id.has(Doubt.CONDITION, Doubt.OVERRIDABLE);
   }
 
   /** Returns whether the producer certainly has no id, whatever the profile. */
@@ -57,11 +64,10 @@ final class TransactionalIds {
 
   /** Returns whether the producer certainly cannot be created because its id is empty. */
   static boolean isBlank(Producer producer) {
-    return producer.configs().stream()
+    return SettingResolver.idsOf(producer).stream()
         .allMatch(
-            config ->
-                SettingResolver.possible(config, Keys.TRANSACTIONAL_ID)
-                    .filter(id -> id.value().text().filter(String::isBlank).isPresent())
-                    .isPresent());
+            id ->
+                id.text().equals(Optional.of(""))
+                    && !id.has(Doubt.VARIABLE_DEFAULT, Doubt.EXAMPLE));
   }
 }

@@ -103,7 +103,9 @@ public record ConfiguredClient(
 
   /** Returns the setting of the transactional id. */
   public Optional<Setting> transactionalId() {
-    return SettingResolver.possible(config, Keys.TRANSACTIONAL_ID);
+    return SettingResolver.resolve(
+            config, Keys.TRANSACTIONAL_ID, client.creation(), Optional::empty)
+        .setting();
   }
 
   /** Returns whether the client can have a transactional id. */

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -34,21 +35,46 @@ public record SettingResolver(KafkaApplication application) {
         .toList();
   }
 
+  /** Returns a candidate of the transactional id for each profile. Kafka has no default for it. */
+  public static List<Candidate> idsOf(Client producer) {
+    return candidatesOf(
+            producer,
+            MainSetting.TRANSACTIONAL_ID.key(),
+            config -> Optional.empty(),
+            Optional.empty(),
+            Set.of())
+        .toList();
+  }
+
+  /** Returns those that set this identity. */
+  public static Stream<Candidate> idsOf(Client producer, TransactionalIdentity identity) {
+    return idsOf(producer).stream()
+        .filter(id -> id.setting().isPresent() && id.site().equals(identity.site()));
+  }
+
   private Stream<Candidate> candidatesOf(
       Client owner, String key, Optional<Consumer> source, Set<Doubt> ofOrigin) {
+    return candidatesOf(
+        owner,
+        key,
+        config ->
+            application
+                .keys()
+                .defaultOf(config.role(), key, application.versions().at(owner.creation())),
+        source,
+        ofOrigin);
+  }
+
+  private static Stream<Candidate> candidatesOf(
+      Client owner,
+      String key,
+      Function<ClientConfig, Optional<String>> ofKafka,
+      Optional<Consumer> source,
+      Set<Doubt> ofOrigin) {
     return owner.configs().stream()
         .map(
             config -> {
-              Candidate alone =
-                  resolve(
-                      config,
-                      key,
-                      owner.creation(),
-                      () ->
-                          application
-                              .keys()
-                              .defaultOf(
-                                  config.role(), key, application.versions().at(owner.creation())));
+              Candidate alone = resolve(config, key, owner.creation(), () -> ofKafka.apply(config));
               Set<Doubt> doubts = new HashSet<>(alone.doubts());
               doubts.addAll(ofOrigin);
               if (owner.leavesToProfiles(config, key)) {
@@ -119,7 +145,10 @@ public record SettingResolver(KafkaApplication application) {
     return possible(config, key).filter(setting -> !setting.conditional());
   }
 
-  /** Returns the setting that decides a key on at least one path. */
+  /**
+   * Returns the setting that decides a key on at least one path. The main settings have candidates
+   * instead.
+   */
   public static Optional<Setting> possible(ClientConfig config, String key) {
     return config.lastSetting(key);
   }

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.lint.account;
 
 import dev.eoslint.analyzer.model.ApplicationModule;
+import dev.eoslint.analyzer.model.Candidate;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Deployment;
 import dev.eoslint.analyzer.model.Environments;
@@ -9,6 +10,7 @@ import dev.eoslint.analyzer.model.MainSetting;
 import dev.eoslint.analyzer.model.PassGrounds;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.Provenance;
+import dev.eoslint.analyzer.model.SettingResolver;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionalIdentity;
 import dev.eoslint.analyzer.rule.Finding;
@@ -68,13 +70,7 @@ record IdItems(KafkaApplication application, MainFindings findings) {
   }
 
   private CheckedItem ofInfo(Finding info, TransactionalIdentity id, Producer producer) {
-    List<ClientConfig> withId =
-        producer.configs().stream()
-            .filter(
-                config ->
-                    config.settings().stream()
-                        .anyMatch(setting -> setting.site().equals(id.site())))
-            .toList();
+    List<ClientConfig> withId = SettingResolver.idsOf(producer, id).map(Candidate::config).toList();
     if (!withId.isEmpty()
         && withId.stream().allMatch(config -> Environments.isLocal(producer, config, KEY))) {
       String reason = info.message() + " Its profile is taken for development";
