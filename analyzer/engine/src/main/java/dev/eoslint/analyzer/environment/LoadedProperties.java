@@ -7,11 +7,11 @@ import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.ConfigFile;
 import dev.eoslint.analyzer.config.ConfigReaders;
 import dev.eoslint.analyzer.config.ConfigurationFiles;
-import dev.eoslint.analyzer.config.Stages;
 import dev.eoslint.analyzer.config.placeholder.Placeholders;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.jdk.ResourceFiles;
 import dev.eoslint.analyzer.engine.state.ConfigMap;
+import dev.eoslint.analyzer.model.Environments;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.source.Folders;
 import java.util.HashSet;
@@ -92,7 +92,7 @@ final class LoadedProperties {
         .forEach(file -> contents.put(file.name(), file.content()));
     if (contents.isEmpty()) {
       names.meantBy(name, fromFile).stream()
-          .filter(file -> !name.contains("*") || !Stages.isForDevelopment(file.path()))
+          .filter(file -> !name.contains("*") || !Environments.isDevelopmentFile(file.path()))
           .forEach(
               file ->
                   contents.put(

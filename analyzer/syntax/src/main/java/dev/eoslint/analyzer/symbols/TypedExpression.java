@@ -165,7 +165,8 @@ public record TypedExpression(Expression expression, TypeSymbol in) {
                 || asked.symbol().filter(owner.lineage()::contains).isPresent()));
   }
 
-  private boolean fits(Method method) {
+  /** Returns whether it has the name of a method and as many arguments, whatever its receiver. */
+  public boolean fits(Method method) {
     if (expression instanceof Expression.Call call) {
       return call.name().equals(method.name()) && method.accepts(call.arguments().size());
     }

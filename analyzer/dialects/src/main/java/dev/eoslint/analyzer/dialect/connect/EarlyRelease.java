@@ -4,7 +4,6 @@ import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.facts.EvidentHarms;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.Explanation;
@@ -50,6 +49,13 @@ record EarlyRelease(TypeSymbol task, Set<MethodSymbol> reached, List<Site> relea
             field -> !Guess.LOGGER_FIELD_TYPE.matches(field.declaration().type().simpleName()));
   }
 
+  private static boolean isOnScratchFile(Expression call, MethodSymbol in) {
+    return Stream.concat(
+            Stream.of(in.declaration().name()),
+            Syntax.partsOf(call).stream().flatMap(part -> part.lastName().stream()))
+        .anyMatch(Guess.SCRATCH_FILE::matches);
+  }
+
   /** Notes each release outside a handler, at the last call in the task's own class. */
   private void walk(MethodSymbol method, Site from) {
     boolean own = task.lineage().contains(method.owner());
@@ -72,14 +78,13 @@ record EarlyRelease(TypeSymbol task, Set<MethodSymbol> reached, List<Site> relea
               .flatMap(it -> method.part(call).calleesOn(it).stream())
               .filter(it -> it.declaration().body().isPresent())
               .findFirst();
-      List<String> names = new ArrayList<>(List.of(method.declaration().name()));
-      new TreeWalk(part -> part.lastName().ifPresent(names::add)).visit(call);
+
       String name = type.map(JavaType::simpleName).orElse("") + "." + call.name();
       if (callee.isPresent() && reached.add(callee.get())) {
         walk(callee.get(), own ? call.site() : from);
       } else if (callee.isEmpty()
           && Guess.INPUT_RELEASING_CALL.matches(name)
-          && names.stream().noneMatch(Guess.SCRATCH_FILE::matches)) {
+          && !isOnScratchFile(call, method)) {
         releases.add(own ? call.site() : from);
       }
     }

@@ -133,7 +133,10 @@ final class SpanRun implements EvidentScope.Transaction {
     return stands() ? consumers : Set.of();
   }
 
-  /** Takes why it does not run, for the case that it was not reached. */
+  /**
+   * Returns the transaction to report, if the span needs one. {@code unreached} says why it did not
+   * run.
+   */
   Optional<EvidentTransaction> result(
       boolean leftOpen, Supplier<EvidentTransaction.Reach> unreached) {
     boolean needed = lost && stands();
@@ -148,7 +151,7 @@ final class SpanRun implements EvidentScope.Transaction {
             span.kind() == Span.Kind.BESIDE_SEND,
             leftOpen,
             (leftOpen || span.statements().isEmpty())
-                && span.method().declaration().name().equals(span.call().name()),
+                && span.method().part(span.call()).fits(span.method().declaration()),
             execution < 0 ? unreached.get() : reach,
             span.statements().stream().map(Statement::site).toList(),
             span.sends()

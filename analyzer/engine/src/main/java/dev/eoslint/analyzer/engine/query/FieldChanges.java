@@ -131,7 +131,7 @@ public final class FieldChanges {
    */
   private static Stream<Expression> usesOf(
       FieldSymbol field, MethodSymbol method, Function<Expression, Stream<Expression>> operands) {
-    return !method.declaration().mayMention(field.declaration().name())
+    return !method.mayUse(field)
         ? Stream.empty()
         : CallStack.partsOf(method, Expression.class)
             .filter(

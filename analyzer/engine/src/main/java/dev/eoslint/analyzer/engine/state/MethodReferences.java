@@ -26,13 +26,17 @@ public final class MethodReferences {
     if (!(closure.code() instanceof Expression.MethodReference reference)) {
       return offered;
     }
-    Optional<TypeSymbol> bound = receiver(reference.scope(), closure, state);
+    Optional<List<MethodSymbol>> bound =
+        receiver(reference.scope(), closure, state)
+            .map(new TypedExpression(reference, closure.in())::calleesOn);
     List<Integer> fitting =
         offered.stream()
             .filter(
                 count ->
                     bound
-                        .map(type -> !type.methods(reference.name(), count).isEmpty())
+                        .map(
+                            methods ->
+                                methods.stream().anyMatch(it -> it.declaration().accepts(count)))
                         .orElseGet(() -> fitsUnbound(reference, closure.in(), count)))
             .toList();
     return fitting.isEmpty() ? offered : fitting;

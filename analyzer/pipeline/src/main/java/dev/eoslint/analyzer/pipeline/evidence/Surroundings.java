@@ -28,7 +28,7 @@ record Surroundings(FlowCode code, Event call) {
     Site span();
   }
 
-  record Attempt(Site span, Statement.Try statement) implements Layer {}
+  record Attempt(Site span, Statement.Try statement, MethodSymbol method) implements Layer {}
 
   record Loop(Site span) implements Layer {}
 
@@ -59,7 +59,7 @@ record Surroundings(FlowCode code, Event call) {
             level -> {
               if (level.statement() instanceof Statement.Try attempt
                   && attempt.body().site().contains(level.call())) {
-                return Stream.of(new Attempt(attempt.site(), attempt));
+                return Stream.of(new Attempt(attempt.site(), attempt, level.method()));
               }
               Site site = level.statement().site();
               return call.frame().loops().contains(site)

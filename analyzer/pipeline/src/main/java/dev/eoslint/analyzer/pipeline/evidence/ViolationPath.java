@@ -21,6 +21,7 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.pipeline.evidence.Surroundings.Layer;
 import dev.eoslint.analyzer.pipeline.program.Accesses;
 import dev.eoslint.analyzer.pipeline.program.FlowCode;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -67,7 +68,7 @@ final class ViolationPath {
       if (layer instanceof Surroundings.Transaction transaction) {
         leave(transaction.advice(), inTransaction);
       } else if (layer instanceof Surroundings.Attempt attempt) {
-        thrown.ifPresent(catches -> meet(attempt.statement(), catches, inTransaction));
+        thrown.ifPresent(catches -> meet(attempt, catches, inTransaction));
       } else if (inTransaction && aftermath == Aftermath.REFUSES_STATEMENTS) {
         endedBy.filter(handler -> !leaves(layer.span(), handler)).ifPresent(this::refuse);
       }
@@ -95,7 +96,9 @@ final class ViolationPath {
         .anyMatch(propagation -> propagation != Propagation.SUSPEND);
   }
 
-  private void meet(Statement.Try attempt, Predicate<String> catches, boolean inTransaction) {
+  private void meet(Surroundings.Attempt layer, Predicate<String> catches, boolean inTransaction) {
+    Statement.Try attempt = layer.statement();
+
     for (Statement.Catch handler : attempt.handlers()) {
       List<String> names = handler.types().stream().map(TypeName::simpleName).toList();
       if (names.stream().noneMatch(catches)) {
@@ -106,7 +109,7 @@ final class ViolationPath {
         continue;
       }
       if (Syntax.alwaysThrows(handler.body())) {
-        thrown = Optional.of(thrownBy(handler, catches));
+        thrown = Optional.of(thrownBy(handler, layer.method(), catches));
         if (futileHandler.isEmpty()) {
           blame(handler, "the handler throws again");
         }
@@ -125,11 +128,19 @@ final class ViolationPath {
     }
   }
 
-  /** The class of a new exception is not resolved, so any handler further out may catch it. */
-  private static Predicate<String> thrownBy(Statement.Catch handler, Predicate<String> caught) {
+  /**
+   * Returns which handlers catch what a handler throws. The class of a new exception is not
+   * resolved, so any handler may catch it.
+   */
+  private static Predicate<String> thrownBy(
+      Statement.Catch handler, MethodSymbol in, Predicate<String> caught) {
     return TreeWalk.find(Statement.Throw.class, handler.body())
             .allMatch(
-                each -> each.exception().variableName().equals(Optional.of(handler.variable())))
+                each ->
+                    in.part(each.exception())
+                        .local()
+                        .filter(local -> local.declaration().site().equals(handler.site()))
+                        .isPresent())
         ? caught
         : any -> true;
   }

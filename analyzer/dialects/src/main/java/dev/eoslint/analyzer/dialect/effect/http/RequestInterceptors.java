@@ -18,18 +18,18 @@ import dev.eoslint.analyzer.engine.state.HeapObject.Closure;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.symbols.JavaProject;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The idempotency keys that interceptors add to the requests of a family of clients, found by
@@ -109,24 +109,28 @@ public final class RequestInterceptors implements LibrarySemantics {
 
   private static void run(InterceptorCode code, Engine engine) {
     code.classes()
-        .forEach(type -> run(type, method -> method.modifiers().contains("public"), engine));
+        .forEach(
+            type ->
+                run(type.declaredMethods(method -> method.modifiers().contains("public")), engine));
     code.inline().forEach(inline -> run(inline, engine));
   }
 
-  private static void run(TypeSymbol type, Predicate<Method> chosen, Engine engine) {
-    for (Method method : type.declaration().methods()) {
-      if (!method.isConstructor() && !method.isGenerated() && chosen.test(method)) {
-        State state = new State();
-        Frame frame = frameIn(type, state);
-        MethodSymbol symbol = new MethodSymbol(type, method);
-        engine.invoke(symbol, frame.self(), List.of(), state, frame, method.nameSite());
-      }
+  private static void run(Stream<MethodSymbol> methods, Engine engine) {
+    for (MethodSymbol method :
+        methods
+            .filter(it -> !it.declaration().isConstructor() && !it.declaration().isGenerated())
+            .toList()) {
+      State state = new State();
+      Frame frame = frameIn(method.owner(), state);
+      engine.invoke(method, frame.self(), List.of(), state, frame, method.declaration().nameSite());
     }
   }
 
   private static void run(InterceptorCode.Inline inline, Engine engine) {
-    if (inline.code() instanceof Expression.MethodReference reference) {
-      run(inline.owner(), method -> method.name().equals(reference.name()), engine);
+    if (inline.code() instanceof Expression.MethodReference) {
+      run(
+          new TypedExpression(inline.code(), inline.owner()).calleesOn(inline.owner()).stream(),
+          engine);
       return;
     }
     State state = new State();
