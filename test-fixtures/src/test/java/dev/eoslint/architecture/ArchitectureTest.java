@@ -32,6 +32,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -175,7 +176,7 @@ final class ArchitectureTest {
             DIALECT,
             PIPELINE,
             LINK),
-        new Room(FIX, KAFKA, MODEL, RULE, SOURCE, CONFIG, IR, FRONTEND, ENGINE),
+        new Room(FIX, KAFKA, MODEL, RULE, SOURCE, CONFIG, IR, SYMBOLS, FRONTEND, ENGINE),
         new Room(
             LINT, KOTLIN, FIX, VERDICT, KAFKA, MODEL, RULE, SOURCE, CONFIG, PROJECT, IR, FRONTEND,
             ENGINE, DIALECT, COVERAGE, ANALYSIS),
@@ -294,6 +295,31 @@ final class ArchitectureTest {
             "SettingFix",
             "SettingPlaces",
             "StreamsGuaranteeValueRemoved");
+  }
+
+  @Test
+  void noMainSettingIsReadWithoutItsDoubts() throws IOException {
+    Set<String> keys =
+        Set.of("TRANSACTIONAL_ID", "ISOLATION_LEVEL", "AUTO_COMMIT", "transactional.id");
+    Pattern call =
+        Pattern.compile(
+            "SettingResolver\\.(?:possible|certain)\\([^;]{0,60}?(?:%s)\\W"
+                .formatted(String.join("|", keys)));
+    assertThat(
+            ProseConditions.product().entrySet().stream()
+                .filter(file -> call.matcher(file.getValue()).find())
+                .map(Map.Entry::getKey))
+        .as("ask for candidates")
+        .isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"DEVELOPMENT_WORD", "DEPLOYABLE_PROFILE_WORD", "PRODUCTION_WORD", "STAGE_WORD"})
+  void oneClassSaysWhatIsForDevelopment(String words) {
+    assertThat(PRODUCT.get(Guess.class).getField(words).getAccessesToSelf())
+        .extracting(use -> use.getOriginOwner().getSimpleName())
+        .containsOnly("Guess", "Environments");
   }
 
   @Test

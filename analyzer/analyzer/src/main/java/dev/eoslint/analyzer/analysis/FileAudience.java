@@ -39,13 +39,13 @@ record FileAudience(
   /** Returns whether production may use a file. A pipeline that deploys nothing only runs tests. */
   boolean mayBeForProduction(SourceFile file) {
     String path = file.path().substring(workspace.modules().owning(file.path()).root().length());
-    if (ASIDE.matcher(path).find() && !Stages.isProduction(path)) {
+    if (ASIDE.matcher(path).find() && !Environments.isProduction(path)) {
       return false;
     } else if (PIPELINE.matcher(path).find()) {
       return DEPLOYS.matcher(path).find() || workspace.configuration().text(file).mentions(DEPLOYS);
     }
-    return Stages.isProduction(file.name())
-        || !(Environments.isDevelopment(file.name()) || Stages.isForDevelopment(path));
+    return Environments.isProduction(file.name())
+        || !(Environments.isDevelopment(file.name()) || Environments.isDevelopmentFile(path));
   }
 
   /** Returns whether a module serves files to other applications. */
@@ -124,7 +124,7 @@ record FileAudience(
   private boolean isForAnotherClient(SourceFile file, List<ApplicationModule> around) {
     String stem = Stages.wordsOf(file.name()).get(0);
     return !SpringEnvironment.reads(file.name())
-        && !Stages.isStage(stem)
+        && !Environments.isStage(stem)
         && workspace.configuration().ofKind(file.kind()).stream()
             .anyMatch(
                 other ->

@@ -3,7 +3,6 @@ package dev.eoslint.analyzer.analysis;
 import dev.eoslint.analyzer.config.AttachedFile.Loading;
 import dev.eoslint.analyzer.config.ConfigDocument;
 import dev.eoslint.analyzer.config.ConfigEntry;
-import dev.eoslint.analyzer.config.Stages;
 import dev.eoslint.analyzer.config.spring.RemoteSources;
 import dev.eoslint.analyzer.config.spring.SpringEnvironment;
 import dev.eoslint.analyzer.coverage.Endpoint;
@@ -13,6 +12,7 @@ import dev.eoslint.analyzer.infra.deployment.PackagedSettings;
 import dev.eoslint.analyzer.infra.deployment.ServedConfiguration;
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.Client;
+import dev.eoslint.analyzer.model.Environments;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.MainSetting;
 import dev.eoslint.analyzer.model.Producer;
@@ -163,7 +163,7 @@ record UnseenServers(
                 name ->
                     file.name().startsWith(name + ".")
                         || (file.name().startsWith(name + "-")
-                            && Stages.isProduction(file.name().substring(name.length()))));
+                            && Environments.isProduction(file.name().substring(name.length()))));
   }
 
   private Stream<Environment> environmentsOf(ApplicationModule module) {

@@ -18,6 +18,7 @@ import dev.eoslint.analyzer.model.Candidate.Doubt;
 import dev.eoslint.analyzer.model.Client;
 import dev.eoslint.analyzer.model.Consumer;
 import dev.eoslint.analyzer.model.CoverageGap;
+import dev.eoslint.analyzer.model.Environments;
 import dev.eoslint.analyzer.model.IgnoredSetting;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.MainSetting;
@@ -262,7 +263,7 @@ final class UntiedConfiguration {
             .allMatch(
                 each ->
                     each.activation() != ProfileActivation.OPEN
-                        && !Stages.isProduction(each.name()))
+                        && !Environments.isProduction(each.name()))
         && application.clients().stream()
             .filter(client -> client.module().equals(owner))
             .flatMap(client -> client.configs().stream())

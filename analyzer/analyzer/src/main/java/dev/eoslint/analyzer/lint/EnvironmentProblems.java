@@ -1,11 +1,11 @@
 package dev.eoslint.analyzer.lint;
 
 import dev.eoslint.analyzer.analysis.UnattachedSetting;
-import dev.eoslint.analyzer.config.Stages;
 import dev.eoslint.analyzer.lint.suppression.SiblingRules;
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.Client;
 import dev.eoslint.analyzer.model.DeployedModel;
+import dev.eoslint.analyzer.model.Environments;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.MainSetting;
@@ -82,8 +82,8 @@ final class EnvironmentProblems {
         && modulesByPlace(found)
                 .filter(modules -> modules.size() == 1)
                 .map(modules -> names.getOrDefault(modules.get(0), ""))
-                .filter(Stages::isStage)
-                .map(Stages::isProduction)
+                .filter(Environments::isStage)
+                .map(Environments::isProduction)
                 .distinct()
                 .count()
             > 1;
@@ -137,7 +137,8 @@ final class EnvironmentProblems {
                                     models.get(each.model()).environments().get(module))))
             .distinct()
             .toList();
-    if (names.isEmpty() || (everywhere && names.size() == 1 && !Stages.isStage(names.get(0)))) {
+    if (names.isEmpty()
+        || (everywhere && names.size() == 1 && !Environments.isStage(names.get(0)))) {
       return problem;
     }
     return withSentence(

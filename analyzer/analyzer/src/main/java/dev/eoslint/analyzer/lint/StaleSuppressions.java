@@ -52,7 +52,8 @@ record StaleSuppressions(KafkaApplication application, SourceTree sources) {
   private boolean buildsItsIds(String file) {
     List<Setting> ids =
         application.clients().stream()
-            .flatMap(client -> SettingResolver.possible(client, "transactional.id"))
+            .flatMap(client -> SettingResolver.idsOf(client).stream())
+            .flatMap(id -> id.setting().stream())
             .filter(it -> it.site().file().equals(file))
             .toList();
     return !ids.isEmpty()

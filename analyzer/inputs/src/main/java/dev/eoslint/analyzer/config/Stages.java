@@ -1,6 +1,6 @@
 package dev.eoslint.analyzer.config;
 
-import dev.eoslint.analyzer.knowledge.names.Guess;
+import dev.eoslint.analyzer.model.Environments;
 import dev.eoslint.analyzer.source.Folders;
 import java.util.Collection;
 import java.util.Collections;
@@ -8,7 +8,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Names the files that stand in for each other, such as those of two regions or of dev and prod.
@@ -31,7 +30,7 @@ public final class Stages {
    * the ones that share the most folders with it.
    */
   public static <T> List<T> nearest(List<T> all, Function<T, String> path, String user) {
-    List<String> stages = wordsOf(user).stream().filter(Stages::isStage).toList();
+    List<String> stages = wordsOf(user).stream().filter(Environments::isStage).toList();
     List<String> around = Folders.upwardsFrom(user);
     Comparator<T> nearness =
         Comparator.comparing(
@@ -44,17 +43,12 @@ public final class Stages {
         .toList();
   }
 
-  /** Returns whether a word of {@code name} is that of production or of a stage before it. */
-  public static boolean isStage(String name) {
-    return Guess.STAGE_WORD.occursIn(name) || Guess.PRODUCTION_WORD.occursIn(name);
-  }
-
   /**
    * Returns the word that makes {@code name} a stage, such as {@code qa} of {@code qa-eu}, or else
    * none.
    */
   public static String stageWordOf(String name) {
-    return wordsOf(name).stream().filter(Stages::isStage).findFirst().orElse("");
+    return wordsOf(name).stream().filter(Environments::isStage).findFirst().orElse("");
   }
 
   /** Returns the parts of a path or a name. */
@@ -68,7 +62,8 @@ public final class Stages {
    */
   public static <T> List<T> inProduction(List<T> all, Function<T, String> path) {
     List<String> paths = all.stream().map(path).distinct().toList();
-    boolean hasProduction = paths.stream().anyMatch(each -> isProduction(nameOf(each, paths)));
+    boolean hasProduction =
+        paths.stream().anyMatch(each -> Environments.isProduction(nameOf(each, paths)));
     List<T> left =
         all.stream()
             .filter(each -> !isDisplaced(nameOf(path.apply(each), paths), hasProduction))
@@ -77,26 +72,11 @@ public final class Stages {
   }
 
   private static boolean isDisplaced(String name, boolean hasProduction) {
-    return !isProduction(name)
-        && (Guess.DEVELOPMENT_WORD.occursIn(name)
+    return !Environments.isProduction(name)
+        && (Environments.isDevelopment(name)
             || (hasProduction
-                && (Guess.STAGE_WORD.occursIn(name)
+                && (Environments.isStage(name)
                     || wordsOf(name).contains("base")
                     || name.startsWith("values."))));
-  }
-
-  /** Returns whether {@code name} is that of production. */
-  public static boolean isProduction(String name) {
-    return Guess.PRODUCTION_WORD.occursIn(name)
-        && Collections.disjoint(wordsOf(name), List.of("non", "pre"));
-  }
-
-  /**
-   * Returns whether a file or its folder is named for development, even if it has no alternative.
-   */
-  public static boolean isForDevelopment(String path) {
-    return Stream.of(path, Folders.parent(path))
-        .flatMap(each -> wordsOf(Folders.name(each)).stream())
-        .anyMatch(word -> Guess.DEVELOPMENT_WORD.matches(word) && Guess.STAGE_WORD.matches(word));
   }
 }

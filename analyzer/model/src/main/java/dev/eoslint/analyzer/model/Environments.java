@@ -2,10 +2,11 @@ package dev.eoslint.analyzer.model;
 
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.Words;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Tells what holds in production from what only serves development. */
@@ -18,6 +19,59 @@ public final class Environments {
   /** Returns whether a word of {@code name} says that it is for development. */
   public static boolean isDevelopment(String name) {
     return Guess.DEVELOPMENT_WORD.occursIn(name);
+  }
+
+  /** Returns whether a name is that of production, unlike {@code pre-prod}. */
+  @Internal
+  public static boolean isProduction(String name) {
+    return Guess.PRODUCTION_WORD.occursIn(name)
+        && Collections.disjoint(List.of(name.split("[/._-]+")), List.of("non", "pre"));
+  }
+
+  /** Returns whether a word of {@code name} is that of production or of a stage before it. */
+  @Internal
+  public static boolean isStage(String name) {
+    return Guess.STAGE_WORD.occursIn(name) || Guess.PRODUCTION_WORD.occursIn(name);
+  }
+
+  /**
+   * Returns whether a word of {@code name} is that of a stage for development, such as {@code
+   * dev2}.
+   */
+  @Internal
+  public static boolean isDevelopmentStage(String name) {
+    return !isProduction(name)
+        && Stream.of(name.replaceAll("\\d", "").split("[/._-]+"))
+            .anyMatch(
+                word -> Guess.DEVELOPMENT_WORD.matches(word) && Guess.STAGE_WORD.matches(word));
+  }
+
+  /**
+   * Returns whether a file or its folder is named for such a stage, even if it has no alternative.
+   */
+  @Internal
+  public static boolean isDevelopmentFile(String path) {
+    List<String> names = List.of(path.split("/"));
+    return names.stream()
+        .skip(Math.max(0, names.size() - 2))
+        .anyMatch(Environments::isDevelopmentStage);
+  }
+
+  /**
+   * Returns whether nobody deploys a profile, unlike {@code docker} or {@code demo}, which may be
+   * all that a project has.
+   */
+  @Internal
+  public static boolean isNeverDeployed(String profile) {
+    return isDevelopmentStage(profile)
+        || Words.of(profile).stream()
+            .anyMatch(word -> isDevelopment(word) && !Guess.DEPLOYABLE_PROFILE_WORD.matches(word));
+  }
+
+  /** Returns whether a word names a cluster on a developer's machine. */
+  @Internal
+  public static boolean isLocalCluster(String word) {
+    return Set.of("minikube", "kind", "k3d", "desktop").contains(word);
   }
 
   /**
@@ -84,13 +138,8 @@ public final class Environments {
 
   /** Returns whether production can run {@code producer} with this identity. */
   public static boolean holdsInProduction(Producer producer, TransactionalIdentity identity) {
-    Predicate<ClientConfig> setsIt =
-        config ->
-            config
-                .lastSetting(ID)
-                .filter(setting -> setting.site().equals(identity.site()))
-                .isPresent();
-    return producer.configs().stream().noneMatch(setsIt)
-        || inProduction(producer, ID).stream().anyMatch(setsIt);
+    List<ClientConfig> withIt =
+        SettingResolver.idsOf(producer, identity).map(Candidate::config).toList();
+    return withIt.isEmpty() || !Collections.disjoint(withIt, inProduction(producer, ID));
   }
 }

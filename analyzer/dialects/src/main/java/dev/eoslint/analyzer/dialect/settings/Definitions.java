@@ -2,7 +2,6 @@ package dev.eoslint.analyzer.dialect.settings;
 
 import dev.eoslint.analyzer.config.ClientFileRoles;
 import dev.eoslint.analyzer.config.ConfigEntry;
-import dev.eoslint.analyzer.config.Stages;
 import dev.eoslint.analyzer.dialect.evident.WrittenValues;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.dialect.spi.TextParser;
@@ -11,6 +10,7 @@ import dev.eoslint.analyzer.environment.VariableSearch;
 import dev.eoslint.analyzer.facts.ConfigView;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.TreeWalk;
+import dev.eoslint.analyzer.model.Environments;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
@@ -86,7 +86,7 @@ final class Definitions {
     List<Setting> read =
         search
             .entriesEndingIn(key)
-            .filter(entry -> !Stages.isForDevelopment(entry.site().file()))
+            .filter(entry -> !Environments.isDevelopmentFile(entry.site().file()))
             .filter(entry -> !ClientFileRoles.isOfFramework(entry.key()))
             .map(entry -> ofEntry(key, entry))
             .toList();
@@ -96,7 +96,7 @@ final class Definitions {
             .filesWith(anySpelling)
             .filter(
                 file ->
-                    !Stages.isForDevelopment(file)
+                    !Environments.isDevelopmentFile(file)
                         && read.stream().noneMatch(each -> each.site().file().equals(file)))
             .map(file -> unknown(key, Site.startOf(file))));
   }

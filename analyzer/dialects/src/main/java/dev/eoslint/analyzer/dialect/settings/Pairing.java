@@ -1,12 +1,12 @@
 package dev.eoslint.analyzer.dialect.settings;
 
-import dev.eoslint.analyzer.config.Stages;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.ConsumerFactoryFact;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.PipelineFact;
 import dev.eoslint.analyzer.model.AssumedPipeline;
 import dev.eoslint.analyzer.model.AssumedSettings;
+import dev.eoslint.analyzer.model.Environments;
 import dev.eoslint.analyzer.model.Servers;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Site;
@@ -87,7 +87,8 @@ final class Pairing {
         all.stream()
             .filter(
                 each ->
-                    each.creation().isInCode() || !Stages.isForDevelopment(each.creation().file()))
+                    each.creation().isInCode()
+                        || !Environments.isDevelopmentFile(each.creation().file()))
             .toList();
     List<Site> open = use.openUsers();
     for (Site user : open) {

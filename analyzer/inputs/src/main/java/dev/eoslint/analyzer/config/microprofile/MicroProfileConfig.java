@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.config.microprofile;
 
 import dev.eoslint.analyzer.config.ConfigFile;
 import dev.eoslint.analyzer.model.CoverageGap;
+import dev.eoslint.analyzer.model.Environments;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
 import java.util.ArrayList;
@@ -11,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -35,8 +35,6 @@ public record MicroProfileConfig(
   private static final String PRODUCTION = "prod";
   private static final String PROFILE = "quarkus.profile";
   private static final String PARENT_PROFILE = "quarkus.config.profile.parent";
-  private static final Pattern NOT_DEPLOYED =
-      Pattern.compile("(?i)(.*[-_])?(dev|development|local|tests?|testing|it|ci|e2e)([-_].*)?");
 
   /** Properties that add sources; {@code false} turns one off. */
   private static final List<String> FURTHER_SOURCES =
@@ -91,7 +89,7 @@ public record MicroProfileConfig(
     Map<String, Site> profiles = new HashMap<>(entries.profiles());
     profiles
         .keySet()
-        .removeIf(name -> name.equals(PRODUCTION) || NOT_DEPLOYED.matcher(name).matches());
+        .removeIf(name -> name.equals(PRODUCTION) || Environments.isNeverDeployed(name));
     return profiles;
   }
 
@@ -102,7 +100,7 @@ public record MicroProfileConfig(
         packaged.find(PROFILE).flatMap(property -> property.value().text()).stream()
             .flatMap(names -> Stream.of(names.split(",")))
             .map(String::strip)
-            .filter(name -> !name.isEmpty() && !NOT_DEPLOYED.matcher(name).matches())
+            .filter(name -> !name.isEmpty() && !Environments.isNeverDeployed(name))
             .toList();
     if (!named.isEmpty()
         && overrides(variables, List.of()).containsKey(ProfileProperties.variableName(PROFILE))

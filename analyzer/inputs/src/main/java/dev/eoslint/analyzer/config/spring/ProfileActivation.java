@@ -1,6 +1,6 @@
 package dev.eoslint.analyzer.config.spring;
 
-import dev.eoslint.analyzer.config.Stages;
+import dev.eoslint.analyzer.model.Environments;
 import dev.eoslint.analyzer.model.Value;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +42,7 @@ public enum ProfileActivation {
             .map(SpringNames::itemsOf)
             .filter(names -> names.stream().allMatch(NAME.asMatchPredicate()))
             .orElse(List.of());
-    return this == IF_NAMED && profiles.stream().anyMatch(Stages::isForDevelopment)
+    return this == IF_NAMED && profiles.stream().anyMatch(Environments::isDevelopmentFile)
         ? List.of()
         : profiles;
   }

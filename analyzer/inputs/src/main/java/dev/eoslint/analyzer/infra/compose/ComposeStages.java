@@ -1,9 +1,9 @@
 package dev.eoslint.analyzer.infra.compose;
 
 import dev.eoslint.analyzer.config.ConfigurationFiles;
-import dev.eoslint.analyzer.config.Stages;
 import dev.eoslint.analyzer.infra.workload.Workload;
 import dev.eoslint.analyzer.infra.workload.Workloads;
+import dev.eoslint.analyzer.model.Environments;
 import dev.eoslint.analyzer.source.Folders;
 import java.util.Comparator;
 import java.util.List;
@@ -39,7 +39,7 @@ public final class ComposeStages {
   }
 
   private static boolean isOfStage(Workload part) {
-    return Stages.isStage(Folders.name(part.rendering().source()));
+    return Environments.isStage(Folders.name(part.rendering().source()));
   }
 
   /** A service without an image cannot run alone, so a folder with one layers its files. */

@@ -2,7 +2,6 @@ package dev.eoslint.analyzer.infra.deployment;
 
 import dev.eoslint.analyzer.config.ConfigDocument;
 import dev.eoslint.analyzer.config.ConfigurationFiles;
-import dev.eoslint.analyzer.config.Stages;
 import dev.eoslint.analyzer.config.placeholder.Placeholders;
 import dev.eoslint.analyzer.config.spring.ProfileActivation;
 import dev.eoslint.analyzer.config.spring.SpringEnvironment;
@@ -44,7 +43,7 @@ public final class PackagedSettings {
   public List<ConfigDocument> documentsOf(ApplicationModule module) {
     List<SourceFile> own = filesOf(module);
     List<String> active =
-        own.stream().anyMatch(file -> Stages.isProduction(file.name()))
+        own.stream().anyMatch(file -> Environments.isProduction(file.name()))
             ? List.of()
             : Stream.of(ProfileActivation.PROPERTY, "spring.profiles.default")
                 .flatMap(property -> texts(documents(own, List.of()), property))

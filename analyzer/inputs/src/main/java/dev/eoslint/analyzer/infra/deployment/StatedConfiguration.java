@@ -3,8 +3,8 @@ package dev.eoslint.analyzer.infra.deployment;
 import dev.eoslint.analyzer.config.ConfigurationFiles;
 import dev.eoslint.analyzer.config.Stages;
 import dev.eoslint.analyzer.infra.workload.Workload;
-import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.ApplicationModule;
+import dev.eoslint.analyzer.model.Environments;
 import dev.eoslint.analyzer.model.RuntimeFacts;
 import dev.eoslint.analyzer.project.Modules;
 import dev.eoslint.analyzer.source.Notice;
@@ -26,7 +26,7 @@ final class StatedConfiguration {
     this.reader = new StatedFileReader(tree, modules);
     this.files =
         reader.read(entries).stream()
-            .filter(file -> !Targets.isDevelopmentStage(file.entry().environment()))
+            .filter(file -> !Environments.isDevelopmentStage(file.entry().environment()))
             .toList();
   }
 
@@ -82,7 +82,10 @@ final class StatedConfiguration {
   private static List<Target> basesOf(String name, List<Target> found) {
     return Stream.<Predicate<Target>>of(
             each -> each.name().equals(name) || each.stage().equals(name),
-            each -> Guess.PRODUCTION_WORD.matches(name) && Stages.isProduction(each.stage()),
+            each ->
+                Stages.wordsOf(name).size() == 1
+                    && Environments.isProduction(name)
+                    && Environments.isProduction(each.stage()),
             each -> each.stage().isEmpty())
         .map(fits -> found.stream().filter(fits).toList())
         .filter(fitting -> !fitting.isEmpty())

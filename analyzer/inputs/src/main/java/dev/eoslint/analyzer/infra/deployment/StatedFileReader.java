@@ -5,13 +5,13 @@ import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.ConfigFile;
 import dev.eoslint.analyzer.config.ConfigurationFiles;
 import dev.eoslint.analyzer.config.FlatKeys;
-import dev.eoslint.analyzer.config.Stages;
 import dev.eoslint.analyzer.config.spring.SpringEnvironment;
 import dev.eoslint.analyzer.infra.kubernetes.KubernetesReader;
 import dev.eoslint.analyzer.infra.workload.Workload;
 import dev.eoslint.analyzer.infra.workload.WorkloadContainer;
 import dev.eoslint.analyzer.infra.workload.Workloads;
 import dev.eoslint.analyzer.model.ApplicationModule;
+import dev.eoslint.analyzer.model.Environments;
 import dev.eoslint.analyzer.model.RuntimeFacts;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.project.Modules;
@@ -49,7 +49,7 @@ final class StatedFileReader {
         refuse(
             stated,
             "there is no application in '%s'".formatted(stated.folder())
-                + (Stages.isStage(stated.folder())
+                + (Environments.isStage(stated.folder())
                     ? "; an environment is an item of the list, as in '- prod: [FILE]'"
                     : ""));
       }

@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Lists the environments of an application, names them, and leaves out those for development and
- * the bases that only exist to be overridden.
+ * Lists the environments of an application, names them, and leaves out those that {@link
+ * Environments} takes for development and the bases that only exist to be overridden.
  *
  * @param all its workloads, once for each overlay or values file that renders them
  */
@@ -39,7 +39,6 @@ record Targets(ApplicationModule module, List<Workload> all) {
           "deployment",
           "configmap",
           "config");
-  private static final Set<String> LOCAL_CLUSTERS = Set.of("minikube", "kind", "k3d", "desktop");
 
   /** What builds on a stage under such a name runs beside it, and not in its place. */
   private static final Set<String> SIDE_BY_SIDE =
@@ -89,7 +88,7 @@ record Targets(ApplicationModule module, List<Workload> all) {
             : qualified(targets, workload -> workload.rendering().source());
     return distinct.stream()
         .sorted(
-            Comparator.comparing((Target each) -> !Stages.isProduction(each.name()))
+            Comparator.comparing((Target each) -> !Environments.isProduction(each.name()))
                 .thenComparing(each -> !mayBeProduction(each.stage()))
                 .thenComparing(Target::name))
         .toList();
@@ -123,9 +122,9 @@ record Targets(ApplicationModule module, List<Workload> all) {
     if (workload.platform() == Platform.COMPOSE && stage.isEmpty()) {
       return !words.contains("stack") && !isScaledAndAlone(workload);
     } else if (!stage.isEmpty()) {
-      return isDevelopmentStage(stage);
+      return Environments.isDevelopmentStage(stage);
     }
-    return !Collections.disjoint(words, LOCAL_CLUSTERS)
+    return words.stream().anyMatch(Environments::isLocalCluster)
         || (overrides(workload) && Environments.isDevelopment(nameOf(workload)));
   }
 
@@ -148,7 +147,7 @@ record Targets(ApplicationModule module, List<Workload> all) {
                 .anyMatch(
                     other ->
                         other.scope().equals(workload.scope())
-                            && Stages.isProduction(stageOf(other)));
+                            && Environments.isProduction(stageOf(other)));
     return stageOf(workload).isEmpty()
         && all.stream()
             .anyMatch(
@@ -175,12 +174,7 @@ record Targets(ApplicationModule module, List<Workload> all) {
   }
 
   private static boolean mayBeProduction(String stage) {
-    return stage.isEmpty() || Stages.isProduction(stage);
-  }
-
-  /** Takes the name of a stage, such as {@code dev2}. */
-  static boolean isDevelopmentStage(String stage) {
-    return !Stages.isProduction(stage) && Stages.isForDevelopment(stage.replaceAll("\\d", ""));
+    return stage.isEmpty() || Environments.isProduction(stage);
   }
 
   /** Beside a deployment for production, it scales the application only to try that out. */
@@ -189,7 +183,7 @@ record Targets(ApplicationModule module, List<Workload> all) {
             .anyMatch(
                 other ->
                     other.rendering().equals(service.rendering()) && other.count().number() > 1)
-        && all.stream().noneMatch(other -> Stages.isProduction(stageOf(other)));
+        && all.stream().noneMatch(other -> Environments.isProduction(stageOf(other)));
   }
 
   private String stageOf(Workload workload) {
@@ -204,7 +198,7 @@ record Targets(ApplicationModule module, List<Workload> all) {
                         .anyMatch(other -> !other.isEmpty() && !other.equals(namespace)))
             .map(this::nameIn);
     return Stream.concat(segmentsOf(workload), ofNamespace)
-        .filter(name -> Stages.isStage(name.replaceAll("\\d", "")))
+        .filter(name -> Environments.isStage(name.replaceAll("\\d", "")))
         .findFirst()
         .orElse("");
   }

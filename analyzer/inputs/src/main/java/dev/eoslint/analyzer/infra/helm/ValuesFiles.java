@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.config.ConfigurationFiles;
 import dev.eoslint.analyzer.config.FlatKeys;
 import dev.eoslint.analyzer.config.Stages;
 import dev.eoslint.analyzer.config.spring.SpringEnvironment;
+import dev.eoslint.analyzer.model.Environments;
 import dev.eoslint.analyzer.source.Folders;
 import dev.eoslint.analyzer.source.SourceFile;
 import java.util.Comparator;
@@ -52,7 +53,7 @@ final class ValuesFiles {
     boolean calledValues = Stages.wordsOf(path.toLowerCase(Locale.ROOT)).contains("values");
     if (around.isPresent()) {
       return around.filter(chart -> calledValues || knownShare(file, chart) >= 0.5);
-    } else if (!calledValues && !Stages.isStage(path)) {
+    } else if (!calledValues && !Environments.isStage(path)) {
       return Optional.empty();
     }
     List<HelmChart> fitting =
@@ -82,7 +83,9 @@ final class ValuesFiles {
             other ->
                 other.equals(file)
                     || (scope.containsAll(scopeOf(other)) && !scope.equals(scopeOf(other))))
-        .filter(other -> !Stages.isProduction(other.path()) || Stages.isProduction(file.path()))
+        .filter(
+            other ->
+                !Environments.isProduction(other.path()) || Environments.isProduction(file.path()))
         .sorted(Comparator.comparingInt(other -> scopeOf(other).size()))
         .toList();
   }

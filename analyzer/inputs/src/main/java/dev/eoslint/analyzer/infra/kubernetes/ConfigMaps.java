@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.infra.kubernetes;
 
 import dev.eoslint.analyzer.config.Stages;
 import dev.eoslint.analyzer.infra.workload.ManifestView;
+import dev.eoslint.analyzer.model.Environments;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -46,8 +47,8 @@ final class ConfigMaps {
     // If the repository only has the one for development, production gets its own elsewhere.
     boolean unseen =
         !rendered
-            && !Stages.isForDevelopment(user)
-            && paths.stream().allMatch(Stages::isForDevelopment);
+            && !Environments.isDevelopmentFile(user)
+            && paths.stream().allMatch(Environments::isDevelopmentFile);
     if (unseen) {
       paths.add(user);
     }

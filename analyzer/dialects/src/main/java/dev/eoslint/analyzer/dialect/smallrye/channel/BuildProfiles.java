@@ -3,27 +3,26 @@ package dev.eoslint.analyzer.dialect.smallrye.channel;
 import dev.eoslint.analyzer.config.microprofile.MicroProfileConfig;
 import dev.eoslint.analyzer.config.microprofile.ProfileProperties;
 import dev.eoslint.analyzer.dialect.inject.AnnotationValue;
+import dev.eoslint.analyzer.model.Environments;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Tells whether a bean that Quarkus limits to some builds is in a deployed one that uses Kafka. */
 record BuildProfiles(Supplier<MicroProfileConfig> config) {
 
-  private static final Set<String> NOT_DEPLOYED = Set.of("dev", "test");
-
   boolean includes(TypeSymbol bean, List<Wiring.Endpoint> endpoints) {
     List<String> only = names(bean, "IfBuildProfile", "value", "anyOf", "allOf");
     if (names(bean, "UnlessBuildProfile", "value", "anyOf").contains("prod")
-        || names(bean, "IfBuildProfile", "allOf").stream().anyMatch(NOT_DEPLOYED::contains)) {
+        || names(bean, "IfBuildProfile", "allOf").stream()
+            .anyMatch(Environments::isNeverDeployed)) {
       return false;
     }
     return only.isEmpty()
         || only.stream()
-            .filter(name -> !NOT_DEPLOYED.contains(name))
+            .filter(name -> !Environments.isNeverDeployed(name))
             .map(this::propertiesOf)
             .anyMatch(build -> endpoints.stream().anyMatch(end -> mayBeKafka(end, build)));
   }

@@ -2,7 +2,6 @@ package dev.eoslint.analyzer.dialect.spring.bean;
 
 import dev.eoslint.analyzer.environment.Configurations;
 import dev.eoslint.analyzer.environment.VariableSearch;
-import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.Environments;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.symbols.JavaProject;
@@ -56,6 +55,6 @@ record DefaultProfiles(Configurations configurations, JavaProject project) {
             .chars()
             .allMatch(each -> Character.isLetterOrDigit(each) || each == '-' || each == '_')
         && !Environments.isDevelopment(profile)
-        && !Guess.PRODUCTION_WORD.occursIn(profile);
+        && !Environments.isProduction(profile);
   }
 }

@@ -7,8 +7,8 @@ import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.FactCollector;
-import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.ClientConfig;
+import dev.eoslint.analyzer.model.Environments;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionalIdentity;
 import dev.eoslint.analyzer.model.Value;
@@ -134,12 +134,18 @@ public final class ProducerFactories {
         !with.isEmpty()
             && with.stream()
                 .allMatch(
-                    config -> config.profile().filter(Guess.STAGE_WORD::occursIn).isPresent());
+                    config ->
+                        config
+                            .profile()
+                            .filter(
+                                name ->
+                                    Environments.isStage(name) && !Environments.isProduction(name))
+                            .isPresent());
     return factory.configs().stream()
         .filter(config -> onlyInStages && !unattributedPrefix)
         .filter(config -> config.complete() && !with.contains(config))
         .flatMap(config -> config.profile().stream())
-        .filter(Guess.PRODUCTION_WORD::matches)
+        .filter(Environments::isProduction)
         .findFirst();
   }
 
