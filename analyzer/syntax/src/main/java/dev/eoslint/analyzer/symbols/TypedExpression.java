@@ -92,10 +92,13 @@ public record TypedExpression(Expression expression, TypeSymbol in) {
 
   /** Returns whether it names a field, or has its name and is not known to mean anything else. */
   public boolean mayName(FieldSymbol field) {
-    return mayName(field.declaration());
+    return hasNameOf(field.declaration()) && variable().map(field::equals).orElse(true);
   }
 
-  /** Returns the same for any variable, which may come from another parse of its file. */
+  /**
+   * Returns the same for a variable from another parse of its file. It goes by place, which the
+   * members that Lombok generates share with their field.
+   */
   public boolean mayName(Variable declaration) {
     return hasNameOf(declaration)
         && variable().stream().allMatch(own -> own.declaration().site().equals(declaration.site()));
