@@ -23,9 +23,7 @@ final class NameResolutionTest {
           "engine.interpreter.",
           "engine.dispatch.",
           // The machine of the search does the same.
-          "engine.lowering.",
-          // The inventory finds its own types, so that it can show what the analysis has missed.
-          "coverage.");
+          "engine.lowering.");
 
   private static final Set<String> OF_NAMES =
       Set.of(
@@ -39,7 +37,11 @@ final class NameResolutionTest {
       Set.of(
           "Variable.name", "Statement$Catch.variable", "TypeSymbol.field", "TypeDeclaration.field");
   private static final Set<String> OF_CALLS =
-      Set.of("Expression$Call.name", "Expression$MethodReference.name");
+      Set.of(
+          "Expression$Call.name",
+          "Expression$MethodReference.name",
+          "Expression.methodName",
+          "Expression.isCallOf");
   private static final Set<String> OF_METHODS =
       Set.of("Method.name", "TypeSymbol.methods", "TypeSymbol.methodsInAncestry");
 

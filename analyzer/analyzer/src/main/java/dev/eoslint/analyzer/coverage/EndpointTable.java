@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.coverage;
 import dev.eoslint.analyzer.coverage.Endpoint.Broker;
 import dev.eoslint.analyzer.coverage.Endpoint.Role;
 import dev.eoslint.analyzer.knowledge.DataTable;
+import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +45,11 @@ final class EndpointTable {
 
   static boolean hasType(String type) {
     return BY_TYPE.containsKey(type);
+  }
+
+  /** Returns the simple names of its types. */
+  static Stream<String> typeNames() {
+    return ROWS.stream().map(row -> JavaType.library(row.type()).simpleName()).distinct();
   }
 
   static boolean hasMember(String member) {

@@ -3,16 +3,23 @@ package dev.eoslint.analyzer.coverage;
 import dev.eoslint.analyzer.coverage.Endpoint.Role;
 import dev.eoslint.analyzer.coverage.Endpoint.Use;
 import dev.eoslint.analyzer.coverage.EndpointTable.Row;
+import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
-import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.source.Deferred;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceTree;
+import dev.eoslint.analyzer.symbols.ConstantTexts;
 import dev.eoslint.analyzer.symbols.Frontend;
+import dev.eoslint.analyzer.symbols.JavaProject;
+import dev.eoslint.analyzer.symbols.StepBack;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
+import dev.eoslint.analyzer.symbols.VariableSymbol;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,14 +37,16 @@ public final class Inventory {
   private static final Set<String> STREAMS = Set.of("Multi", "Publisher", "PublisherBuilder");
 
   private final FileSyntax syntax;
-  private final DeclaredTypes types;
+  private final JavaProject project;
+  private final SourceTree classPath;
   private final Receivers receivers;
   private final List<Endpoint> found = new ArrayList<>();
 
-  private Inventory(FileSyntax syntax, DeclaredTypes types) {
-    this.syntax = syntax;
-    this.types = types;
-    this.receivers = new Receivers(syntax, types);
+  private Inventory(SourceFile file, JavaProject project, SourceTree classPath) {
+    this.syntax = new FileSyntax(project.parsed(file), project);
+    this.project = project;
+    this.classPath = classPath;
+    this.receivers = new Receivers(syntax);
   }
 
   /**
@@ -48,12 +57,29 @@ public final class Inventory {
    */
   public static List<Endpoint> of(
       Stream<SourceFile> files, SourceTree classPath, Frontend frontend) {
-    DeclaredTypes types = new DeclaredTypes(classPath, frontend);
+    Deferred<JavaProject> project = new Deferred<>(() -> projectOf(classPath, frontend));
     return files
         .filter(file -> file.matters() && !file.test())
         .filter(classPath.perhapsContaining(EndpointTable.words()))
-        .flatMap(file -> new Inventory(new FileSyntax(frontend.parse(file)), types).find())
+        .flatMap(file -> new Inventory(file, project.get(), classPath).find())
         .toList();
+  }
+
+  /**
+   * Returns a project of the files that mention Kafka, since no other can declare a member as a
+   * client, and of those whose name may hide that of a client.
+   */
+  private static JavaProject projectOf(SourceTree classPath, Frontend frontend) {
+    Stream<SourceFile> files =
+        Stream.concat(
+            classPath.files(FileKind.JAVA).stream().filter(SourceFile::matters),
+            EndpointTable.typeNames()
+                .flatMap(name -> classPath.javaFilesNamed(name).stream())
+                .filter(file -> !file.matters() && !file.isInLibrary()));
+    return new JavaProject(
+        classPath.restrictedTo(files.toList()),
+        frontend,
+        type -> EndpointTable.hasType(type) || type.equals(RECORD));
   }
 
   /** Returns the main sources that name a listener annotation. No file is parsed. */
@@ -67,19 +93,21 @@ public final class Inventory {
   }
 
   private Stream<Endpoint> find() {
-    for (TypeDeclaration type : syntax.types()) {
+    for (TypeSymbol symbol : syntax.types()) {
+      TypeDeclaration type = symbol.declaration();
       if (type.kind() == TypeDeclaration.Kind.ANNOTATION) {
-        addComposed(type);
+        addComposed(symbol);
       } else {
-        addAnnotations(type.annotations(), type.site());
-        type.methods().forEach(method -> addAnnotations(method.annotations(), method.site()));
+        addAnnotations(type.annotations(), type.site(), symbol);
+        type.methods()
+            .forEach(method -> addAnnotations(method.annotations(), method.site(), symbol));
         Stream.concat(
                 type.fields().stream(),
                 type.methods().stream()
                     .filter(method -> !method.isGenerated())
                     .flatMap(method -> method.parameters().stream()))
             .filter(variable -> STREAMS.contains(variable.type().simpleName()))
-            .forEach(variable -> addAnnotations(variable.annotations(), type.site()));
+            .forEach(variable -> addAnnotations(variable.annotations(), type.site(), symbol));
       }
     }
     syntax.uses().forEach(this::addUse);
@@ -92,9 +120,9 @@ public final class Inventory {
         .anyMatch(other -> other.role() == Role.LISTENER && other.extent().contains(reply.site()));
   }
 
-  private void addAnnotations(List<Annotation> annotations, Site extent) {
+  private void addAnnotations(List<Annotation> annotations, Site extent, TypeSymbol in) {
     for (Annotation annotation : annotations) {
-      rowOf(annotation)
+      rowOf(annotation, in)
           .map(
               row ->
                   new Endpoint(
@@ -104,26 +132,27 @@ public final class Inventory {
                       "@" + annotation.simpleName(),
                       memberAround(annotation.site()),
                       extent,
-                      annotation.member("value").flatMap(this::text),
+                      valueOf(annotation, in),
                       Use.ORDINARY))
           .ifPresent(found::add);
     }
   }
 
-  private Optional<Row> rowOf(Annotation annotation) {
-    return types
-        .listed(annotation.name(), syntax.file())
+  private static Optional<Row> rowOf(Annotation annotation, TypeSymbol in) {
+    return in.resolveName(annotation.name())
+        .flatMap(Receivers::nameInTable)
         .flatMap(type -> EndpointTable.find(type, EndpointTable.ANNOTATION));
   }
 
   /** The files that use a composed annotation need not mention Kafka, so each counts as a whole. */
-  private void addComposed(TypeDeclaration composed) {
-    String name = composed.name();
-    for (Row row : composed.annotations().stream().flatMap(each -> rowOf(each).stream()).toList()) {
-      for (SourceFile file : types.sources().javaFilesPerhapsContaining(name)) {
+  private void addComposed(TypeSymbol composed) {
+    String name = composed.declaration().name();
+    List<Annotation> parts = composed.declaration().annotations();
+    for (Row row : parts.stream().flatMap(each -> rowOf(each, composed).stream()).toList()) {
+      for (SourceFile file : classPath.javaFilesPerhapsContaining(name)) {
         if (!file.test()
-            && !file.path().equals(syntax.file().path())
-            && types.frontend().usesOneOf(file, Set.of(name))) {
+            && !file.path().equals(composed.file().path())
+            && project.frontend().usesOneOf(file, Set.of(name))) {
           found.add(
               new Endpoint(
                   row.role(),
@@ -139,43 +168,34 @@ public final class Inventory {
     }
   }
 
-  private void addUse(Expression use) {
-    if (use instanceof Expression.Call call) {
-      receivers
-          .listed(call.scope(), call.name(), call.site())
-          .flatMap(type -> EndpointTable.find(type, call.name()))
-          .or(() -> sendOfRecord(call))
-          .ifPresent(row -> add(row, call, nameOf(call.scope(), call.name()), channel(row, call)));
-    } else if (use instanceof Expression.MethodReference reference) {
-      Optional<Expression> scope = Optional.of(reference.scope());
-      receivers
-          .listed(scope, reference.name(), reference.site())
-          .flatMap(type -> EndpointTable.find(type, reference.name()))
-          .ifPresent(
-              row -> add(row, use, nameOf(scope, reference.name()), channelOf(reference.scope())));
-    } else if (use instanceof Expression.Creation creation) {
-      types
-          .listed(creation.type().name(), syntax.file())
+  private void addUse(TypedExpression use) {
+    if (use.expression() instanceof Expression.Creation creation) {
+      use.type()
+          .flatMap(Receivers::nameInTable)
           .flatMap(type -> EndpointTable.find(type, EndpointTable.CONSTRUCTOR))
-          .ifPresent(row -> add(row, use, "new " + creation.type().simpleName(), Optional.empty()));
+          .ifPresent(
+              row -> add(row, creation, "new " + creation.type().simpleName(), Optional.empty()));
+      return;
     }
+    String method = use.expression().methodName().orElseThrow();
+    String holder =
+        use.receiver().flatMap(it -> it.expression().lastName()).map(it -> it + ".").orElse("");
+    receivers
+        .listed(use, method)
+        .flatMap(type -> EndpointTable.find(type, method))
+        .or(() -> EndpointTable.find(PRODUCER, "send").filter(any -> sendsRecord(use)))
+        .ifPresent(row -> add(row, use.expression(), holder + method + "()", channel(row, use)));
   }
 
-  /** Where no declaration shows the receiver, the argument does. */
-  private Optional<Row> sendOfRecord(Expression.Call call) {
-    boolean sendsRecord =
-        call.name().equals("send")
-            && call.scope()
-                .filter(scope -> !(scope instanceof Expression.This))
-                .filter(scope -> receivers.typeOf(scope).isEmpty())
-                .isPresent()
-            && call.arguments().stream()
-                .limit(1)
-                .flatMap(argument -> receivers.typeOf(argument).stream())
-                .anyMatch(
-                    type ->
-                        DeclaredTypes.meanings(type.name().name(), type.file()).contains(RECORD));
-    return sendsRecord ? EndpointTable.find(PRODUCER, "send") : Optional.empty();
+  /** Returns whether the argument shows a producer, where no declaration does. */
+  private boolean sendsRecord(TypedExpression call) {
+    return call.expression().isCallOf("send")
+        && call.receiver().filter(scope -> receivers.typeOf(scope).isEmpty()).isPresent()
+        && !CallStack.isOnSelf(call.expression())
+        && call.arguments()
+            .limit(1)
+            .flatMap(argument -> receivers.typeOf(argument).stream())
+            .anyMatch(type -> type.is(RECORD));
   }
 
   private void add(Row row, Expression use, String name, Optional<String> channel) {
@@ -206,44 +226,40 @@ public final class Inventory {
   private boolean implementsClient(Method method) {
     return syntax.typesAround(method.site()).stream()
         .limit(1)
-        .flatMap(
-            type -> types.listedAbove(new DeclaredTypes.Declared(type, syntax.file())).stream())
+        .flatMap(type -> Receivers.listedAbove(type).stream())
         .anyMatch(client -> EndpointTable.find(client, method.name()).isPresent());
   }
 
-  private Optional<String> channel(Row row, Expression.Call call) {
+  private Optional<String> channel(Row row, TypedExpression use) {
     return row.broker() == Endpoint.Broker.BINDER
-        ? call.arguments().stream().findFirst().flatMap(this::text)
-        : call.scope().flatMap(this::channelOf);
+        ? use.arguments().findFirst().flatMap(Inventory::text)
+        : use.receiver().flatMap(TypedExpression::variable).flatMap(Inventory::channelOf);
   }
 
-  /** An emitter has its channel on its field, or on a parameter of the same name. */
-  private Optional<String> channelOf(Expression emitter) {
-    Optional<Variable> variable = receivers.variable(emitter);
-    Stream<Variable> parameters =
-        syntax.typesAround(emitter.site()).stream()
-            .flatMap(type -> type.methods().stream())
-            .flatMap(method -> method.parameters().stream())
-            .filter(each -> variable.filter(it -> it.name().equals(each.name())).isPresent());
-    return Stream.concat(variable.stream(), parameters)
-        .flatMap(each -> each.annotations().stream())
+  /** Returns the channel on an emitter's variable, or on the parameter that is assigned to it. */
+  private static Optional<String> channelOf(VariableSymbol emitter) {
+    return Stream.concat(
+            Stream.of(emitter),
+            StepBack.toValues(emitter).stream().flatMap(value -> value.local().stream()))
+        .flatMap(each -> each.declaration().annotations().stream())
         .filter(annotation -> annotation.simpleName().equals("Channel"))
-        .flatMap(annotation -> annotation.member("value").flatMap(this::text).stream())
+        .flatMap(annotation -> valueOf(annotation, emitter.owner()).stream())
         .findFirst();
   }
 
-  private Optional<String> text(Expression expression) {
-    Expression value =
-        receivers.variable(expression).flatMap(Variable::initialiser).orElse(expression);
-    return value instanceof Expression.Literal literal
-        ? Optional.of(literal.text())
-        : Optional.empty();
+  private static Optional<String> valueOf(Annotation annotation, TypeSymbol in) {
+    return annotation.member("value").flatMap(value -> ConstantTexts.of(value, in));
+  }
+
+  private static Optional<String> text(TypedExpression code) {
+    TypedExpression value = code.local().flatMap(VariableSymbol::initializer).orElse(code);
+    return ConstantTexts.of(value.expression(), value.in());
   }
 
   private String memberAround(Site site) {
     String type =
         syntax.typesAround(site).stream()
-            .map(TypeDeclaration::name)
+            .map(each -> each.declaration().name())
             .filter(name -> !name.isEmpty())
             .findFirst()
             .orElse("");
@@ -251,13 +267,5 @@ public final class Inventory {
         .methodAround(site)
         .map(method -> method.isConstructor() ? "new " + type : type + "." + method.name())
         .orElse(type);
-  }
-
-  private static String nameOf(Optional<Expression> receiver, String method) {
-    Expression scope = receiver.orElse(null);
-    if (scope instanceof Expression.Name name) {
-      return name.identifier() + "." + method + "()";
-    }
-    return (scope instanceof Expression.Select select ? select.name() + "." : "") + method + "()";
   }
 }

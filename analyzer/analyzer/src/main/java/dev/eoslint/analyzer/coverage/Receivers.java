@@ -1,20 +1,23 @@
 package dev.eoslint.analyzer.coverage;
 
-import dev.eoslint.analyzer.coverage.DeclaredTypes.Declared;
-import dev.eoslint.analyzer.coverage.DeclaredTypes.Written;
+import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.TypeName;
-import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
-import dev.eoslint.analyzer.model.Site;
-import java.util.List;
+import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.LocalSymbol;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.regex.Pattern;
 
-/** The declared types of the expressions of one file, as far as they can lead to a client. */
-record Receivers(FileSyntax syntax, DeclaredTypes types) {
+/**
+ * Finds the client that a call is made on. It adds to the resolver's types what Kafka's libraries
+ * return, and what they give to a function.
+ */
+record Receivers(FileSyntax syntax) {
   private static final String STREAM = "org.apache.kafka.streams.kstream.KStream";
 
   /** Longer chains are not followed, and broken code can declare a variable with itself. */
@@ -28,6 +31,10 @@ record Receivers(FileSyntax syntax, DeclaredTypes types) {
           "createOutbound", "reactor.kafka.sender.KafkaOutbound",
           "toStream", STREAM);
 
+  /** The types that can have such methods. One from an import on demand has no package. */
+  private static final Pattern OF_KAFKA =
+      Pattern.compile("(org\\.apache|org\\.springframework|reactor)\\.kafka\\..*|\\w+");
+
   /** The methods whose result holds the same as their receiver. */
   private static final Set<String> VIEWS = Set.of("values", "stream", "iterator", "entrySet");
 
@@ -36,163 +43,109 @@ record Receivers(FileSyntax syntax, DeclaredTypes types) {
       Set.of("executeInTransaction", "withTransaction", "withTransactionAndAck");
 
   /**
-   * Returns the type of the table that the receiver of a call at {@code site} has. Where a class of
-   * the project overrides the method, the endpoint is in that code.
+   * Returns the type of the table that a call or method reference is made on. Where a class of the
+   * project overrides the method, the endpoint is in that code.
    */
-  Optional<String> listed(Optional<Expression> receiver, String method, Site site) {
-    if (receiver.filter(scope -> !isSelf(scope)).isPresent()) {
-      return typeOf(receiver.get(), 0)
-          .filter(type -> types.declared(type).filter(own -> overrides(own, method)).isEmpty())
-          .flatMap(types::listed);
+  Optional<String> listed(TypedExpression use, String method) {
+    if (!CallStack.isOnSelf(use.expression())) {
+      return use.receiver()
+          .flatMap(this::typeOf)
+          .filter(type -> type.symbol().filter(own -> overrides(own, method)).isEmpty())
+          .flatMap(Receivers::listed);
     }
-    boolean inherited = receiver.filter(Expression.Super.class::isInstance).isPresent();
-    return around(site)
+    boolean inherited =
+        use.receiver().filter(it -> it.expression() instanceof Expression.Super).isPresent();
+    return syntax.typesAround(use.expression().site()).stream()
         .takeWhile(type -> inherited || !overrides(type, method))
-        .flatMap(type -> types.listedAbove(type).stream())
+        .flatMap(type -> listedAbove(type).stream())
         .findFirst();
   }
 
-  private boolean overrides(Declared type, String method) {
-    return types.lineage(type).stream()
+  private static Optional<String> listed(JavaType type) {
+    return nameInTable(type).or(() -> type.symbol().flatMap(Receivers::listedAbove));
+  }
+
+  /** Returns the name of a type of the table, unless the project declares it itself. */
+  static Optional<String> nameInTable(JavaType type) {
+    return Optional.of(type.name())
+        .filter(name -> EndpointTable.hasType(name) && type.symbol().isEmpty());
+  }
+
+  /** Returns the type of the table that a type extends. */
+  static Optional<String> listedAbove(TypeSymbol type) {
+    return type.allSuperTypes().flatMap(above -> nameInTable(above).stream()).findFirst();
+  }
+
+  private static boolean overrides(TypeSymbol type, String method) {
+    return type.lineage().stream()
         .flatMap(each -> each.declaration().methods().stream())
         .anyMatch(each -> each.name().equals(method) && each.body().isPresent());
   }
 
-  Optional<Written> typeOf(Expression expression) {
-    return typeOf(expression, 0);
+  Optional<JavaType> typeOf(TypedExpression code) {
+    return typeOf(code, 0);
   }
 
-  /** Returns the declaration of the variable or field that an expression names. */
-  Optional<Variable> variable(Expression expression) {
-    if (expression instanceof Expression.Name name) {
-      return syntax
-          .local(name)
-          .map(FileSyntax.Local::variable)
-          .or(() -> ownField(name.identifier(), name.site()));
-    }
-    return expression instanceof Expression.Select select && isSelf(select.scope())
-        ? ownField(select.name(), select.site())
-        : Optional.empty();
-  }
-
-  private Optional<Variable> ownField(String name, Site site) {
-    return around(site).flatMap(type -> type.declaration().field(name).stream()).findFirst();
-  }
-
-  private Optional<Written> typeOf(Expression expression, int steps) {
+  private Optional<JavaType> typeOf(TypedExpression code, int steps) {
     if (steps > MOST_STEPS) {
       return Optional.empty();
-    } else if (expression instanceof Expression.Name name) {
-      return ofName(name, steps + 1);
-    } else if (expression instanceof Expression.Select select) {
-      return field(owners(select.scope(), steps + 1), select.name());
-    } else if (expression instanceof Expression.Call call) {
-      return ofCall(call, steps + 1);
-    } else if (expression instanceof Expression.Creation creation) {
-      return here(creation.type());
-    } else if (expression instanceof Expression.Cast cast) {
-      return here(cast.type());
-    } else if (expression instanceof Expression.TypeExpression type) {
-      return here(type.type());
-    } else if (expression instanceof Expression.Conditional choice) {
-      return typeOf(choice.whenTrue(), steps + 1);
-    } else if (expression instanceof Expression.ArrayAccess element) {
-      return typeOf(element.array(), steps + 1);
+    } else if (code.expression() instanceof Expression.Call call) {
+      return ofCall(code, call.name(), steps + 1);
+    } else if (code.expression() instanceof Expression.Conditional choice) {
+      return typeOf(code.part(choice.whenTrue()), steps + 1);
     }
-    return Optional.empty();
+    return code.local()
+        .filter(local -> local.declaration().type().isInferred())
+        .map(local -> inferredType(local, steps + 1))
+        .orElseGet(code::type);
   }
 
-  /** A name that no variable has is a type, as before a static call. */
-  private Optional<Written> ofName(Expression.Name name, int steps) {
-    Optional<FileSyntax.Local> local = syntax.local(name);
-    return local.isPresent()
-        ? ofLocal(local.get(), steps)
-        : field(around(name.site()), name.identifier())
-            .or(() -> named(name.identifier(), name.site()));
+  private Optional<JavaType> inferredType(LocalSymbol local, int steps) {
+    Optional<Expression.Call> taker = syntax.callWithLambdaOf(local.declaration());
+    Optional<JavaType> source =
+        local
+            .initializer()
+            .or(local::iterable)
+            .or(() -> taker.flatMap(call -> new TypedExpression(call, local.owner()).receiver()))
+            .flatMap(code -> typeOf(code, steps));
+    return local.initializer().isPresent()
+            || taker.filter(call -> TRANSACTIONS.contains(call.name())).isPresent()
+        ? source
+        : source.flatMap(Receivers::contentOf);
   }
 
-  private Optional<Written> ofLocal(FileSyntax.Local local, int steps) {
-    Variable variable = local.variable();
-    if (!variable.type().isInferred()) {
-      return here(variable.type());
-    } else if (variable.initialiser().isPresent()) {
-      return typeOf(variable.initialiser().get(), steps);
-    } else if (local.iterable().isPresent()) {
-      return typeOf(local.iterable().get(), steps).flatMap(Written::content);
+  private Optional<JavaType> ofCall(TypedExpression call, String method, int steps) {
+    if (CallStack.isOnSelf(call.expression())) {
+      return call.type();
     }
-    return syntax.callWithLambda(local.scope()).flatMap(call -> ofLambdaParameter(call, steps));
-  }
-
-  private Optional<Written> ofLambdaParameter(Expression.Call call, int steps) {
-    Optional<Written> receiver = call.scope().flatMap(scope -> typeOf(scope, steps));
-    return TRANSACTIONS.contains(call.name()) ? receiver : receiver.flatMap(Written::content);
-  }
-
-  private Optional<Written> ofCall(Expression.Call call, int steps) {
-    Optional<Expression> scope = call.scope().filter(each -> !isSelf(each));
-    Optional<Written> receiver = scope.flatMap(each -> typeOf(each, steps));
-    Stream<Declared> owners =
-        scope.isEmpty() ? around(call.site()) : receiver.flatMap(types::declared).stream();
-    return owners
-        .flatMap(type -> types.lineage(type).stream())
+    return call.receiver()
+        .flatMap(code -> typeOf(code, steps))
         .flatMap(
-            type ->
-                type.declaration().methods(call.name(), call.arguments().size()).stream()
-                    .map(method -> new Written(method.returnType(), type.file())))
-        .findFirst()
-        .or(() -> receiver.flatMap(known -> ofLibraryCall(known, call)));
+            receiver ->
+                receiver.symbol().stream()
+                    .flatMap(type -> call.calleesOn(type).stream())
+                    .map(MethodSymbol::returnType)
+                    .findFirst()
+                    .or(() -> ofLibraryCall(receiver, method)));
   }
 
-  private Optional<Written> ofLibraryCall(Written receiver, Expression.Call call) {
-    String method = call.name();
-    String type = types.listed(receiver).orElse("");
-    boolean ofKafka =
-        DeclaredTypes.meanings(receiver.name().name(), receiver.file()).stream()
-            .anyMatch(
-                name -> name.matches("(org\\.apache|org\\.springframework|reactor)\\.kafka\\..*"));
-    if (ofKafka && FACTORIES.containsKey(method)) {
-      return named(FACTORIES.getOrDefault(method, ""), call.site());
+  private static Optional<JavaType> ofLibraryCall(JavaType receiver, String method) {
+    String type = listed(receiver).orElse("");
+    if (FACTORIES.containsKey(method) && OF_KAFKA.matcher(receiver.name()).matches()) {
+      return Optional.ofNullable(FACTORIES.get(method)).map(JavaType::library);
     } else if (type.endsWith(".StreamsBuilder") && !method.equals("build")) {
-      return named(STREAM, call.site());
+      return Optional.of(JavaType.library(STREAM));
     } else if (type.startsWith("org.apache.kafka.streams.")
-        || (!type.isEmpty() && method.equals("create"))) {
+        || (!type.isEmpty() && method.equals("create"))
+        || VIEWS.contains(method)) {
       // What is done to a stream yields a stream again, or something without the method to().
       return Optional.of(receiver);
-    } else if (VIEWS.contains(method)) {
-      return Optional.of(receiver);
     }
-    return LibraryName.HOLDER_ACCESSOR.matches(method) ? receiver.content() : Optional.empty();
+    return LibraryName.HOLDER_ACCESSOR.matches(method) ? contentOf(receiver) : Optional.empty();
   }
 
-  private Stream<Declared> owners(Expression scope, int steps) {
-    return isSelf(scope)
-        ? around(scope.site())
-        : typeOf(scope, steps).flatMap(types::declared).stream();
-  }
-
-  private Optional<Written> field(Stream<Declared> owners, String name) {
-    return owners
-        .flatMap(type -> types.lineage(type).stream())
-        .flatMap(
-            type ->
-                type.declaration().field(name).stream()
-                    .map(field -> new Written(field.type(), type.file())))
-        .findFirst();
-  }
-
-  private Stream<Declared> around(Site site) {
-    return syntax.typesAround(site).stream().map(type -> new Declared(type, syntax.file()));
-  }
-
-  private Optional<Written> named(String name, Site site) {
-    return here(new TypeName(site, name, List.of(), 0));
-  }
-
-  private Optional<Written> here(TypeName type) {
-    return Optional.of(new Written(type, syntax.file()));
-  }
-
-  private static boolean isSelf(Expression scope) {
-    return scope instanceof Expression.This || scope instanceof Expression.Super;
+  /** Returns the last type argument, which is what a collection, map or supplier holds. */
+  private static Optional<JavaType> contentOf(JavaType holder) {
+    return holder.arguments().stream().reduce((earlier, later) -> later);
   }
 }

@@ -18,6 +18,18 @@ public sealed interface Expression {
     return this instanceof Name name && name.identifier().equals(identifier);
   }
 
+  /** Returns whether it calls a method of this name. */
+  default boolean isCallOf(String method) {
+    return this instanceof Call call && call.name().equals(method);
+  }
+
+  /** Returns the name of the method that it calls or refers to. */
+  default Optional<String> methodName() {
+    return this instanceof Call call
+        ? Optional.of(call.name())
+        : Optional.ofNullable(this instanceof MethodReference reference ? reference.name() : null);
+  }
+
   /** Returns the identifier if this is a simple name. */
   default Optional<String> simpleName() {
     return this instanceof Name name ? Optional.of(name.identifier()) : Optional.empty();
