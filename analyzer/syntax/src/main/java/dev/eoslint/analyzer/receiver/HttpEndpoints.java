@@ -40,8 +40,8 @@ final class HttpEndpoints {
   private HttpEndpoints(Application application, JavaProject project) {
     this.application = application;
     Stream<String> ofJaxRs =
-        project.filesContaining("ApplicationPath").stream()
-            .flatMap(file -> project.typesIn(file).stream())
+        project
+            .typesMentioning("ApplicationPath")
             .flatMap(type -> ownPaths(type, "ApplicationPath"::equals).stream());
     List<String> servlets =
         Stream.concat(

@@ -271,6 +271,18 @@ public final class JavaProject {
     return sources.javaFilesContaining(word);
   }
 
+  /** Returns the types in the Java files whose text holds {@code word}. */
+  public Stream<TypeSymbol> typesMentioning(String word) {
+    return filesContaining(word).stream().flatMap(file -> typesIn(file).stream());
+  }
+
+  /** Returns the same without those of libraries. */
+  public Stream<TypeSymbol> ownTypesMentioning(String word) {
+    return filesContaining(word).stream()
+        .filter(file -> !file.isInLibrary())
+        .flatMap(file -> typesIn(file).stream());
+  }
+
   /** Returns whether any file contains one of {@code words}. */
   public boolean mentions(String... words) {
     return Stream.of(words).anyMatch(word -> !filesContaining(word).isEmpty());

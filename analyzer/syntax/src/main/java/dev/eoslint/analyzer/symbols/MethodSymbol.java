@@ -86,9 +86,14 @@ public record MethodSymbol(TypeSymbol owner, Method declaration) {
     return declaration.isConstructor() ? owner.declaration().name() : declaration.name();
   }
 
-  /** Returns the expressions of one form in its body. */
+  /** Returns the statements, expressions or local variables of one form in its body. */
+  public <T> Stream<T> find(Class<T> form) {
+    return TreeWalk.find(form, declaration);
+  }
+
+  /** Returns the expressions of one form in its body, together with their class. */
   public Stream<TypedExpression> partsOf(Class<? extends Expression> form) {
-    return TreeWalk.find(form, declaration).map(this::part);
+    return find(form).map(this::part);
   }
 
   /** Returns its annotations, and then those of the type that declares it. */

@@ -113,6 +113,11 @@ public final class TypeSymbol {
     return declaration;
   }
 
+  /** Returns the statements, expressions or local variables of one form in all its code. */
+  public <T> Stream<T> find(Class<T> form) {
+    return TreeWalk.find(form, declaration);
+  }
+
   public boolean isInterface() {
     return declaration.kind() == TypeDeclaration.Kind.INTERFACE;
   }

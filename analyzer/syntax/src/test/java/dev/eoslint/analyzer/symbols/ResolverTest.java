@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.analyzer.frontend.java.JavaFrontend;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.SourceFile;
@@ -108,10 +107,7 @@ final class ResolverTest {
     files.stream()
         .flatMap(file -> project.typesIn(file).stream())
         .filter(type -> type.outer().isEmpty())
-        .flatMap(
-            type ->
-                TreeWalk.find(Expression.class, type.declaration())
-                    .map(code -> new TypedExpression(code, type)))
+        .flatMap(type -> type.find(Expression.class).map(code -> new TypedExpression(code, type)))
         .filter(
             code -> code.expression().lastName().isEmpty() || seen.add(code.expression().site()))
         .forEach(

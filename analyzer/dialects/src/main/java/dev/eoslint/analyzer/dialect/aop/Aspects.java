@@ -5,7 +5,6 @@ import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaProject;
@@ -50,9 +49,7 @@ public record Aspects(JavaProject project, IdleCode idleCode, Catalogue catalogu
   }
 
   private Stream<TypeSymbol> typesMentioning(String word) {
-    return project.filesContaining(word).stream()
-        .filter(file -> !file.isInLibrary())
-        .flatMap(file -> project.typesIn(file).stream());
+    return project.ownTypesMentioning(word);
   }
 
   private void addAdvice(TypeSymbol type, List<Aspect> found) {
@@ -110,13 +107,12 @@ public record Aspects(JavaProject project, IdleCode idleCode, Catalogue catalogu
   /** An advisor is taken to apply to the annotations and types that its class names, or to all. */
   private static void addAdvisor(TypeSymbol type, List<Aspect> found) {
     List<String> named =
-        TreeWalk.find(Expression.ClassLiteral.class, type.declaration())
+        type.find(Expression.ClassLiteral.class)
             .map(literal -> literal.type().simpleName())
             .toList();
     Stream.concat(
             type.declaration().extended().stream(),
-            TreeWalk.find(Expression.Creation.class, type.declaration())
-                .map(Expression.Creation::type))
+            type.find(Expression.Creation.class).map(Expression.Creation::type))
         .filter(advisor -> LibraryName.SPRING_ADVISOR.matches(advisor.simpleName()))
         .forEach(
             advisor ->

@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.dialect.aop;
 
 import dev.eoslint.analyzer.dialect.effect.call.IdleCode;
-import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.model.Site;
@@ -26,7 +25,7 @@ public record AssumedAdvice(JavaProject project, IdleCode idleCode) {
   }
 
   private Stream<TypeSymbol> typesMentioning(String word) {
-    return project.filesContaining(word).stream().flatMap(file -> project.typesIn(file).stream());
+    return project.typesMentioning(word);
   }
 
   private Stream<Assumption> ofAspect(TypeSymbol type) {
@@ -47,7 +46,8 @@ public record AssumedAdvice(JavaProject project, IdleCode idleCode) {
       String text = "'%s', an aspect of a library, does no work and hides no failure.";
       return Stream.of(new Assumption(name, text.formatted(advice.displayName()), mayApply));
     }
-    return CallStack.partsOf(advice, Expression.Call.class)
+    return advice
+        .find(Expression.Call.class)
         .filter(call -> call.name().equals("proceed"))
         .filter(call -> !call.arguments().stream().allMatch(AssumedAdvice::isGetArgs))
         .map(
@@ -59,7 +59,7 @@ public record AssumedAdvice(JavaProject project, IdleCode idleCode) {
   }
 
   private static boolean isGetArgs(Expression argument) {
-    return argument instanceof Expression.Call call && call.name().equals("getArgs");
+    return argument.isCallOf("getArgs");
   }
 
   private static Stream<Assumption> ofXmlBeans(TypeSymbol type) {

@@ -42,7 +42,7 @@ public record ClientHandlers(JavaProject project) {
   }
 
   private static Stream<Aspects.Aspect> setIn(TypeSymbol type, Kind kind) {
-    return TreeWalk.find(Expression.Call.class, type.declaration())
+    return type.find(Expression.Call.class)
         .filter(call -> kind.setters().contains(call.name()) && !call.arguments().isEmpty())
         .map(call -> call.arguments().get(call.arguments().size() - 1))
         .filter(handler -> !fails(handler, type))
@@ -59,9 +59,7 @@ public record ClientHandlers(JavaProject project) {
     if (handler instanceof Expression.Lambda lambda) {
       // The handler of a WebClient gets one argument and returns the exception, or an empty Mono.
       return lambda.parameters().size() == 1
-          ? Syntax.expressionsIn(lambda.body()).stream()
-              .noneMatch(
-                  part -> part instanceof Expression.Call call && call.name().equals("empty"))
+          ? TreeWalk.find(Expression.class, lambda.body()).noneMatch(part -> part.isCallOf("empty"))
           : Syntax.alwaysThrows(lambda.body());
     } else if (handler instanceof Expression.Creation created) {
       return created

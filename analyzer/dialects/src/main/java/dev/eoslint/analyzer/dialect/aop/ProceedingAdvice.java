@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.dialect.aop;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
+import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.List;
@@ -48,8 +49,9 @@ final class ProceedingAdvice {
           && attempt.finallyBlock().filter(ProceedingAdvice::returns).isEmpty();
     }
     return callsIn(code).size() == 1
-        && Syntax.statementsIn(code).size() == 1
-        && Syntax.expressionsIn(code).stream().noneMatch(Expression.Conditional.class::isInstance);
+        && TreeWalk.find(Statement.class, code).count() == 1
+        && TreeWalk.find(Expression.class, code)
+            .noneMatch(Expression.Conditional.class::isInstance);
   }
 
   private static boolean endsInReturn(Statement code) {
@@ -59,12 +61,12 @@ final class ProceedingAdvice {
   }
 
   private static boolean returns(Statement code) {
-    return Syntax.statementsIn(code).stream().anyMatch(Statement.Return.class::isInstance);
+    return TreeWalk.find(Statement.class, code).anyMatch(Statement.Return.class::isInstance);
   }
 
   private static List<Site> callsIn(Statement code) {
-    return Syntax.expressionsIn(code).stream()
-        .filter(each -> each instanceof Expression.Call call && call.name().equals("proceed"))
+    return TreeWalk.find(Expression.class, code)
+        .filter(each -> each.isCallOf("proceed"))
         .map(Expression::site)
         .toList();
   }

@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.dialect.connect;
 
-import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.facts.EvidentHarms;
 import dev.eoslint.analyzer.ir.Expression;
@@ -60,7 +59,7 @@ record EarlyRelease(TypeSymbol task, Set<MethodSymbol> reached, List<Site> relea
   private void walk(MethodSymbol method, Site from) {
     boolean own = task.lineage().contains(method.owner());
 
-    for (Expression.Call call : CallStack.partsOf(method, Expression.Call.class).toList()) {
+    for (Expression.Call call : method.find(Expression.Call.class).toList()) {
       if (Syntax.handlersAround(call.site(), method)
           .anyMatch(it -> it.body().site().contains(call.site()))) {
         continue;

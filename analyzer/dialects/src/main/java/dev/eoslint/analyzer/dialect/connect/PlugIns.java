@@ -3,7 +3,6 @@ package dev.eoslint.analyzer.dialect.connect;
 import dev.eoslint.analyzer.dialect.inject.Annotated;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.model.Site;
@@ -105,7 +104,8 @@ record PlugIns(ModuleContext module) {
   }
 
   private static boolean names(MethodSymbol taskClass, TypeSymbol task) {
-    return TreeWalk.find(Expression.ClassLiteral.class, taskClass.declaration())
+    return taskClass
+        .find(Expression.ClassLiteral.class)
         .anyMatch(literal -> taskClass.owner().resolve(literal.type()).is(task.qualifiedName()));
   }
 }

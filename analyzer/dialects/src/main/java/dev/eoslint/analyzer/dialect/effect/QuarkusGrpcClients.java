@@ -31,8 +31,8 @@ final class QuarkusGrpcClients {
   }
 
   private static Set<String> read(JavaProject project) {
-    return project.filesContaining("GrpcClient").stream()
-        .flatMap(file -> project.typesIn(file).stream())
+    return project
+        .typesMentioning("GrpcClient")
         .flatMap(QuarkusGrpcClients::interfacesIn)
         .collect(Collectors.toUnmodifiableSet());
   }

@@ -7,7 +7,6 @@ import dev.eoslint.analyzer.engine.query.CalledNames;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -129,7 +128,7 @@ final class UntypedClients {
 
   private static Optional<String> byVariable(Invocation call) {
     return Syntax.methodAround(call.site(), call.frame()).stream()
-        .flatMap(method -> TreeWalk.find(Expression.Call.class, method.declaration()))
+        .flatMap(method -> method.find(Expression.Call.class))
         .filter(written -> written.site().equals(call.site()))
         .findFirst()
         .flatMap(Expression.Call::scope)

@@ -80,7 +80,7 @@ record ProducerSyntax(TypeSymbol type) {
     return typesOfReceiver(call).anyMatch(each -> KafkaTypes.isProducer(Optional.of(each)))
         || (receiver.isPresent()
             && new TypedExpression(call, type).callee().isEmpty()
-            && TreeWalk.find(Expression.Call.class, type.declaration())
+            && type.find(Expression.Call.class)
                 .anyMatch(
                     other ->
                         other.scope().flatMap(ProducerSyntax::spelling).equals(receiver)

@@ -2,7 +2,6 @@ package dev.eoslint.analyzer.dialect.evident;
 
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import dev.eoslint.analyzer.symbols.TypedExpression;
@@ -111,6 +110,6 @@ final class ProtocolHelpers {
   }
 
   private static Stream<Expression.Call> callsOf(MethodSymbol method) {
-    return TreeWalk.find(Expression.Call.class, method.declaration());
+    return method.find(Expression.Call.class);
   }
 }

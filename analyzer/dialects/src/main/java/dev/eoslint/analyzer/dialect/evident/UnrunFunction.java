@@ -36,7 +36,8 @@ final class UnrunFunction {
 
   /** Returns the outermost lambda around the begin of a span. */
   static Optional<UnrunFunction> around(Span span) {
-    return TreeWalk.find(Expression.Lambda.class, span.method().declaration())
+    return span.method()
+        .find(Expression.Lambda.class)
         .filter(lambda -> lambda.site().contains(span.opener()))
         .findFirst()
         .map(lambda -> new UnrunFunction(lambda, span.method()));
@@ -44,7 +45,8 @@ final class UnrunFunction {
 
   /** Takes what runs an action whenever the statement at a site starts. */
   void watch(BiConsumer<Site, Runnable> onStart) {
-    TreeWalk.find(Statement.class, method.declaration())
+    method
+        .find(Statement.class)
         .map(Statement::site)
         .filter(site -> site.contains(lambda.site()))
         .reduce((outer, inner) -> inner)
@@ -59,7 +61,8 @@ final class UnrunFunction {
       return;
     }
     List<Variable> locals =
-        TreeWalk.find(Variable.class, method.declaration())
+        method
+            .find(Variable.class)
             .filter(local -> local.site().compareTo(lambda.site()) < 0)
             .toList();
     facts.startExecution(Optional.empty());

@@ -3,7 +3,6 @@ package dev.eoslint.analyzer.dialect.inject;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import java.util.Arrays;
 
 /** Recognises constants of libraries, whose values the sources do not show, by their names. */
@@ -13,7 +12,7 @@ public final class ConstantNames {
   /** Returns whether an argument of {@code call} is written as a name with one of these endings. */
   public static boolean areGivenTo(Invocation call, String... endings) {
     return Syntax.methodAround(call.site(), call.frame()).stream()
-        .flatMap(method -> TreeWalk.find(Expression.class, method.declaration()))
+        .flatMap(method -> method.find(Expression.class))
         .filter(each -> call.site().contains(each.site()))
         .map(ConstantNames::of)
         .anyMatch(name -> Arrays.stream(endings).anyMatch(name::endsWith));

@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.dialect.inject;
 
-import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.query.CalledNames;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.symbols.JavaProject;
@@ -38,7 +37,8 @@ public final class RegisteredResources {
   }
 
   private static boolean creates(MethodSymbol method, TypeSymbol type) {
-    return CallStack.partsOf(method, Expression.Creation.class)
+    return method
+        .find(Expression.Creation.class)
         .anyMatch(made -> method.owner().resolve(made.type()).is(type.qualifiedName()));
   }
 }

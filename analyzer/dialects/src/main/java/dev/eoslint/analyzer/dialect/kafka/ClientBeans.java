@@ -14,7 +14,6 @@ import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.ir.TypeName;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -105,7 +104,8 @@ final class ClientBeans implements FrameworkModel {
    * scope of a bean out of view.
    */
   private static boolean isUsedInPlace(Variable provider, TypeSymbol owner) {
-    return TreeWalk.find(Expression.Call.class, owner.declaration())
+    return owner
+        .find(Expression.Call.class)
         .flatMap(
             use ->
                 new TypedExpression(use, owner)

@@ -120,8 +120,8 @@ record ChainSettings(Reception reception, JavaProject project, List<TracedStep> 
         .filter(
             output ->
                 !CalledNames.in(output.step().frame().type().declaration()).contains("exception")
-                    && project.filesContaining("SenderResult").stream()
-                        .flatMap(file -> project.typesIn(file).stream())
+                    && project
+                        .typesMentioning("SenderResult")
                         .noneMatch(
                             type -> CalledNames.in(type.declaration()).contains("exception")))
         .findFirst()

@@ -9,7 +9,6 @@ import dev.eoslint.analyzer.engine.query.Reporting;
 import dev.eoslint.analyzer.environment.VariableSearch;
 import dev.eoslint.analyzer.facts.ConfigView;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.model.Environments;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Site;
@@ -139,10 +138,7 @@ final class Definitions {
             Stream.concat(naming.stream(), usingConstants)
                 .filter(file -> !file.isInLibrary())
                 .distinct())
-        .flatMap(
-            type ->
-                TreeWalk.find(Expression.class, type.declaration())
-                    .flatMap(code -> reader.apply(code, type)));
+        .flatMap(type -> type.find(Expression.class).flatMap(code -> reader.apply(code, type)));
   }
 
   private Stream<TypeSymbol> typesIn(Stream<SourceFile> files) {
@@ -156,7 +152,7 @@ final class Definitions {
       return Stream.of(unknown(key, code.site()));
     }
     List<Expression> parts = operandsOf(code);
-    if (isId(key) && code instanceof Expression.Call call && call.name().equals(PREFIX_SETTER)) {
+    if (isId(key) && code.isCallOf(PREFIX_SETTER)) {
       return parts.stream().map(prefix -> valued(key, prefix, code.site(), in));
     }
     return IntStream.range(1, parts.size())

@@ -3,7 +3,6 @@ package dev.eoslint.analyzer.dialect.settings;
 import dev.eoslint.analyzer.engine.query.Reporting;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.kafka.ClientRole;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Setting;
@@ -100,7 +99,8 @@ record Restatements(Set<MethodSymbol> run) {
         .filter(method -> Site.libraryOf(method.owner().file().path()).isEmpty())
         .flatMap(
             method ->
-                TreeWalk.find(Expression.Call.class, method.declaration())
+                method
+                    .find(Expression.Call.class)
                     .filter(call -> states(key, call, method.owner()))
                     .filter(
                         call ->
@@ -117,7 +117,7 @@ record Restatements(Set<MethodSymbol> run) {
   boolean hasBuilderStepFor(String key) {
     return run.stream()
         .filter(method -> Site.libraryOf(method.owner().file().path()).isEmpty())
-        .flatMap(method -> TreeWalk.find(Expression.Call.class, method.declaration()))
+        .flatMap(method -> method.find(Expression.Call.class))
         .anyMatch(call -> isStepOfBuilder(key, call));
   }
 

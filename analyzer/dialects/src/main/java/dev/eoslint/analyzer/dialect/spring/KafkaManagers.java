@@ -8,7 +8,6 @@ import dev.eoslint.analyzer.dialect.spring.boot.BootSettings;
 import dev.eoslint.analyzer.engine.query.CalledNames;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.DeliveryHazard.UnnamedManager;
@@ -205,7 +204,8 @@ final class KafkaManagers {
   /** Knows a chain of two managers, of which one is Kafka's. */
   private static Manager chainIn(MethodSymbol method) {
     List<Boolean> kafka =
-        TreeWalk.find(Expression.Creation.class, method.declaration())
+        method
+            .find(Expression.Creation.class)
             .filter(creation -> creation.type().simpleName().contains("Chained"))
             .flatMap(creation -> creation.arguments().stream())
             .map(argument -> isKafkaManager(argument, method))

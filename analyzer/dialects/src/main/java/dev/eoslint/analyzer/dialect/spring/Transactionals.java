@@ -50,8 +50,8 @@ record Transactionals(ModuleContext module) {
   /** Returns whether checked exceptions roll back too, as Spring 6.2 and later can be told. */
   boolean rollBackOnAllExceptions() {
     JavaProject project = module.project();
-    return project.filesContaining("ALL_EXCEPTIONS").stream()
-        .flatMap(file -> project.typesIn(file).stream())
+    return project
+        .typesMentioning("ALL_EXCEPTIONS")
         .flatMap(type -> MergedAnnotations.on(type, ENABLE).stream())
         .anyMatch(
             enable -> ProxyAnnotations.constant(enable, "rollbackOn").equals("ALL_EXCEPTIONS"));

@@ -3,7 +3,6 @@ package dev.eoslint.analyzer.dialect.streams;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Scalars;
-import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.spi.UnfollowedCall;
@@ -72,7 +71,7 @@ final class StreamsSemantics implements LibrarySemantics, BoundTopologies {
           .filter(
               any ->
                   invocation.frame().method().stream()
-                      .flatMap(it -> CallStack.partsOf(it, Statement.If.class))
+                      .flatMap(it -> it.find(Statement.If.class))
                       .noneMatch(it -> it.site().contains(invocation.site())))
           .ifPresent(name -> streams.addUnloggedStore(invocation.site(), name));
     } else if (invocation.method().equals("getStateStore")) {

@@ -8,7 +8,6 @@ import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.Explanation;
@@ -107,7 +106,7 @@ final class PeriodicCommits implements CallObserver {
 
   private static boolean isBegunHere(Invocation commit) {
     return Syntax.methodAround(commit.site(), commit.frame()).stream()
-        .flatMap(method -> TreeWalk.find(Expression.Call.class, method.declaration()))
+        .flatMap(method -> method.find(Expression.Call.class))
         .anyMatch(
             call ->
                 call.name().equals("beginTransaction") && call.site().compareTo(commit.site()) < 0);

@@ -2,7 +2,6 @@ package dev.eoslint.analyzer.dialect.topic;
 
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
-import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.spi.Engine;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.ir.Expression;
@@ -71,7 +70,8 @@ final class StoredValues {
         .filter(value -> !value.isNull())
         .ifPresent(value -> found.add(evaluated(value, field.owner())));
     for (MethodSymbol method : users(field.owner(), name)) {
-      CallStack.partsOf(method, Expression.Assignment.class)
+      method
+          .find(Expression.Assignment.class)
           .filter(assignment -> method.part(assignment.target()).mayName(field))
           .forEach(assignment -> add(assignment.value(), method));
     }
@@ -132,7 +132,8 @@ final class StoredValues {
             .partsOf(Expression.class)
             .filter(code -> code.mayCall(callee))
             .map(code -> code.expression().arguments()),
-        CallStack.partsOf(caller, Statement.ConstructorCall.class)
+        caller
+            .find(Statement.ConstructorCall.class)
             .filter(
                 any ->
                     callee.declaration().isConstructor()

@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.engine.dispatch;
 
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.symbols.JavaProject;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -47,7 +46,7 @@ public record AnonymousClasses(JavaProject project) {
     List<TypeSymbol> all = new ArrayList<>(named);
     named.stream()
         .filter(type -> type.outer().isEmpty())
-        .flatMap(type -> TreeWalk.find(Expression.Creation.class, type.declaration()))
+        .flatMap(type -> type.find(Expression.Creation.class))
         .flatMap(creation -> creation.body().stream())
         .forEach(
             body ->

@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.engine.entry;
 
-import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
@@ -70,7 +69,8 @@ record PollLoops(ClientCallers callers, Function<MethodSymbol, List<TypeSymbol>>
     if (method.declaration().returnType().simpleName().equals("ConsumerRecords")) {
       return false;
     }
-    return CallStack.partsOf(method, Statement.Loop.class)
+    return method
+        .find(Statement.Loop.class)
         .filter(loop -> loop.kind() != Statement.LoopKind.FOR_EACH)
         .flatMap(loop -> TreeWalk.find(Expression.Call.class, loop))
         .anyMatch(called);

@@ -4,7 +4,6 @@ import dev.eoslint.analyzer.engine.query.FieldChanges;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.Statement;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
@@ -45,9 +44,9 @@ public final class Subclasses {
   }
 
   private static boolean fills(TypeSymbol heir, TypeSymbol base) {
-    return TreeWalk.find(Statement.ConstructorCall.class, heir.declaration())
+    return heir.find(Statement.ConstructorCall.class)
             .anyMatch(call -> call.toSuper() && !call.arguments().isEmpty())
-        || TreeWalk.find(Expression.Assignment.class, heir.declaration())
+        || heir.find(Expression.Assignment.class)
             .flatMap(
                 assignment -> new TypedExpression(assignment.target(), heir).ownField().stream())
             .anyMatch(field -> base.lineage().contains(field.owner()))

@@ -41,7 +41,7 @@ final class GetterInvalidation {
 
   private static boolean reads(TypeSymbol type, String getter, String field) {
     return type.methods(getter, 0).stream()
-        .flatMap(method -> CallStack.partsOf(method, Expression.class))
+        .flatMap(method -> method.find(Expression.class))
         .anyMatch(part -> part.lastName().equals(Optional.of(field)) || CallStack.isOnSelf(part));
   }
 

@@ -9,7 +9,6 @@ import dev.eoslint.analyzer.engine.state.ConfigMap;
 import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -93,7 +92,7 @@ final class PassedSettings {
 
   private boolean createsClients(TypeSymbol type) {
     return Site.libraryOf(type.file().path()).isEmpty()
-        && TreeWalk.find(Expression.Creation.class, type.declaration())
+        && type.find(Expression.Creation.class)
             .anyMatch(
                 made -> interpreter.relevance().isClient(JavaType.library(made.type().name())));
   }

@@ -177,7 +177,7 @@ public record ArgumentOrigins(Frame frame) {
 
   private static <T extends Expression> Stream<T> before(TypedExpression code, Class<T> form) {
     return Syntax.declaredAround(code.expression().site(), code.in()).stream()
-        .flatMap(method -> CallStack.partsOf(method, form))
+        .flatMap(method -> method.find(form))
         .filter(each -> each.site().compareTo(code.expression().site()) < 0);
   }
 

@@ -85,7 +85,7 @@ public record ArgumentSlice(MethodSymbol caller, List<Statement> statements, Exp
             .owner()
             .declaredMethods(each -> each.name().equals(callee.declaration().name()))
             .toList();
-    return TreeWalk.find(Expression.class, type.declaration())
+    return type.find(Expression.class)
         .filter(
             code ->
                 type.declaration().memberTypes().stream()

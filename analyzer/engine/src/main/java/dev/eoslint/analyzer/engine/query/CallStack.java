@@ -70,11 +70,6 @@ public final class CallStack {
     }
   }
 
-  /** Returns the statements or expressions of one form in the body of {@code method}. */
-  public static <T> Stream<T> partsOf(MethodSymbol method, Class<T> form) {
-    return TreeWalk.find(form, method.declaration());
-  }
-
   /** Returns whether the method of {@code frame} was called on {@code this} or {@code super}. */
   public static boolean isSelfInvocation(Frame frame) {
     if (frame.path().isEmpty()) {
@@ -82,7 +77,7 @@ public final class CallStack {
     }
     Site call = frame.path().get(frame.path().size() - 1).site();
     return Syntax.methodAround(call, frame).stream()
-        .flatMap(method -> partsOf(method, Expression.class))
+        .flatMap(method -> method.find(Expression.class))
         .anyMatch(each -> each.site().equals(call) && isOnSelf(each));
   }
 

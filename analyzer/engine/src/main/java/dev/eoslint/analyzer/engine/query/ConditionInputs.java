@@ -150,7 +150,8 @@ public final class ConditionInputs {
   }
 
   private static boolean isFilled(Variable local, MethodSymbol method) {
-    return TreeWalk.find(Expression.Call.class, method.declaration())
+    return method
+        .find(Expression.Call.class)
         .filter(call -> LibraryMethod.CHANGES.has(call.name()))
         .anyMatch(
             call -> call.scope().filter(scope -> method.part(scope).names(local)).isPresent());
@@ -168,7 +169,8 @@ public final class ConditionInputs {
       Syntax.methodAround(step.site(), frame)
           .ifPresent(
               caller ->
-                  CallStack.partsOf(caller, Expression.Call.class)
+                  caller
+                      .find(Expression.Call.class)
                       .filter(call -> call.site().equals(step.site()))
                       .filter(call -> caller.part(call).mayCall(callee))
                       .flatMap(call -> call.arguments().stream().skip(index).limit(1))
@@ -183,10 +185,12 @@ public final class ConditionInputs {
       external &= method.declaration().body().isPresent();
       if (followed.add(method.declaration().site())) {
         external &=
-            CallStack.partsOf(method, Statement.Return.class)
+            method
+                .find(Statement.Return.class)
                 .flatMap(exit -> exit.value().stream())
                 .noneMatch(ConditionInputs::isComputed);
-        CallStack.partsOf(method, Expression.class)
+        method
+            .find(Expression.class)
             .filter(code -> code.variableName().isPresent() || CallStack.isOnSelf(code))
             .forEach(code -> visit(code, method.owner()));
       }

@@ -54,7 +54,7 @@ final class CountThresholds {
 
   /** A loop over elements counts them; a number that each round of a poll raises is a time. */
   private static boolean isCounter(VariableSymbol variable, TypeSymbol type) {
-    return TreeWalk.find(Statement.Loop.class, type.declaration())
+    return type.find(Statement.Loop.class)
         .filter(loop -> loop.element().isPresent())
         .flatMap(loop -> TreeWalk.find(Expression.Unary.class, loop.body()))
         .filter(unary -> unary.operator().contains("++"))

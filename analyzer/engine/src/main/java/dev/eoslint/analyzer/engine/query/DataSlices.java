@@ -55,7 +55,7 @@ public final class DataSlices {
         .flatMap(
             type ->
                 type.declaredMethods()
-                    .flatMap(method -> CallStack.partsOf(method, Expression.class))
+                    .flatMap(method -> method.find(Expression.class))
                     .map(each -> new TypedExpression(each, type)));
   }
 
@@ -108,14 +108,15 @@ public final class DataSlices {
       field.initialiser().ifPresent(value -> store(field.site(), value, type));
     }
     for (MethodSymbol method : type.declaredMethods().toList()) {
-      CallStack.partsOf(method, Variable.class)
+      method
+          .find(Variable.class)
           .forEach(
               local -> local.initialiser().ifPresent(value -> store(local.site(), value, type)));
-      for (Statement.Loop loop : CallStack.partsOf(method, Statement.Loop.class).toList()) {
+      for (Statement.Loop loop : method.find(Statement.Loop.class).toList()) {
         loop.element()
             .ifPresent(element -> store(element.site(), loop.iterable().orElseThrow(), type));
       }
-      CallStack.partsOf(method, Expression.class).forEach(each -> read(each, type));
+      method.find(Expression.class).forEach(each -> read(each, type));
     }
   }
 

@@ -212,9 +212,8 @@ public record EmptyCollections(Frame frame) {
     Set<Site> reads =
         Stream.of(
                 Stream.of(use.expression()),
-                CallStack.partsOf(method, Statement.Loop.class)
-                    .flatMap(loop -> loop.iterable().stream()),
-                CallStack.partsOf(method, Expression.class).flatMap(EmptyCollections::readBy))
+                method.find(Statement.Loop.class).flatMap(loop -> loop.iterable().stream()),
+                method.find(Expression.class).flatMap(EmptyCollections::readBy))
             .flatMap(each -> each)
             .map(Expression::site)
             .collect(Collectors.toSet());

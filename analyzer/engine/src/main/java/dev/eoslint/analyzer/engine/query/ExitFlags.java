@@ -44,7 +44,7 @@ public final class ExitFlags {
     if (flag == null) {
       return List.of();
     }
-    List<Statement.Block> blocks = CallStack.partsOf(method, Statement.Block.class).toList();
+    List<Statement.Block> blocks = method.find(Statement.Block.class).toList();
     List<Variable> neighbors =
         blocks.stream()
             .map(ExitFlags::variablesOf)

@@ -133,7 +133,8 @@ public final class FieldChanges {
       FieldSymbol field, MethodSymbol method, Function<Expression, Stream<Expression>> operands) {
     return !method.mayUse(field)
         ? Stream.empty()
-        : CallStack.partsOf(method, Expression.class)
+        : method
+            .find(Expression.class)
             .filter(
                 code ->
                     operands

@@ -81,7 +81,9 @@ public final class LazyGetters {
     }
     // With any other call, the getter might fill the new object.
     List<Expression> steps =
-        CallStack.partsOf(getter.get(), Expression.class)
+        getter
+            .get()
+            .find(Expression.class)
             .filter(
                 code -> code instanceof Expression.Call || code instanceof Expression.Assignment)
             .toList();
@@ -112,7 +114,8 @@ public final class LazyGetters {
                     .isPresent())
         .filter(
             method ->
-                CallStack.partsOf(method, Statement.If.class)
+                method
+                    .find(Statement.If.class)
                     .anyMatch(
                         test ->
                             test.whenTrue().site().contains(assignment.site())
@@ -144,7 +147,8 @@ public final class LazyGetters {
   }
 
   private static boolean reliesOn(MethodSymbol caller, MethodSymbol getter, FieldSymbol field) {
-    return CallStack.partsOf(caller, Expression.Binary.class)
+    return caller
+            .find(Expression.Binary.class)
             .flatMap(test -> tested(test).stream())
             .noneMatch(name -> caller.part(name).mayName(field))
         && caller

@@ -109,7 +109,7 @@ public final class OwnHelpers {
   static Optional<Expression> resultOf(Expression code, TypeSymbol in) {
     List<Statement.Return> exits =
         (code instanceof Expression.Call call ? targetOf(call, in) : Optional.<MethodSymbol>empty())
-            .stream().flatMap(helper -> CallStack.partsOf(helper, Statement.Return.class)).toList();
+            .stream().flatMap(helper -> helper.find(Statement.Return.class)).toList();
     return exits.size() == 1 ? exits.get(0).value() : Optional.empty();
   }
 

@@ -116,7 +116,8 @@ public record Reporting(List<LibrarySemantics> semantics) {
           && helpers.stream()
               .allMatch(
                   helper ->
-                      CallStack.partsOf(helper, Expression.class)
+                      helper
+                          .find(Expression.class)
                           .allMatch(part -> onlyReads(part, helper.owner(), depth - 1)));
     } else if (code instanceof Expression.Call call) {
       return !LibraryMethod.CHANGES.has(call.name())

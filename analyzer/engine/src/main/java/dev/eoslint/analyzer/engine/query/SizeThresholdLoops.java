@@ -51,10 +51,10 @@ final class SizeThresholdLoops {
                 .filter(name -> new TypedExpression(name, type).names(collection.declaration()))
                 .isPresent();
     Set<Site> loops = new TreeSet<>();
-    TreeWalk.find(Statement.Loop.class, type.declaration())
+    type.find(Statement.Loop.class)
         .filter(loop -> isIt.test(loop.iterable()) && !canEndEarly(loop))
         .forEach(loop -> loops.add(loop.site()));
-    TreeWalk.find(Expression.Call.class, type.declaration())
+    type.find(Expression.Call.class)
         .filter(call -> LibraryMethod.FOR_EACH.has(call.name()) && isIt.test(call.scope()))
         .forEach(call -> loops.add(call.site()));
     return loops;

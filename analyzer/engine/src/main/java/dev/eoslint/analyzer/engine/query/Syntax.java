@@ -106,8 +106,7 @@ public final class Syntax {
   }
 
   private static Stream<Variable> localsAround(Site site, Frame frame) {
-    return methodAround(site, frame).stream()
-        .flatMap(method -> TreeWalk.find(Variable.class, method.declaration()));
+    return methodAround(site, frame).stream().flatMap(method -> method.find(Variable.class));
   }
 
   /** Returns the method of {@code type} that holds {@code site}, whether or not it is running. */
@@ -115,18 +114,10 @@ public final class Syntax {
     return type.declaredMethods(method -> method.site().contains(site)).findFirst();
   }
 
-  public static List<Expression> expressionsIn(Statement code) {
-    return TreeWalk.find(Expression.class, code).toList();
-  }
-
   public static List<Expression> partsOf(Expression code) {
     List<Expression> found = new ArrayList<>();
     new TreeWalk(found::add).visit(code);
     return found;
-  }
-
-  public static List<Statement> statementsIn(Statement code) {
-    return TreeWalk.find(Statement.class, code).toList();
   }
 
   /** Returns an expression of a running method together with its class. */
@@ -215,7 +206,8 @@ public final class Syntax {
    * Returns the {@code catch} blocks of each {@code try} in {@code method} that holds {@code site}.
    */
   public static Stream<Statement.Catch> handlersAround(Site site, MethodSymbol method) {
-    return CallStack.partsOf(method, Statement.Try.class)
+    return method
+        .find(Statement.Try.class)
         .filter(attempt -> attempt.site().contains(site))
         .flatMap(attempt -> attempt.handlers().stream());
   }
@@ -233,13 +225,13 @@ public final class Syntax {
   /** Returns whether {@code code} can only end with an exception. */
   public static boolean alwaysThrows(Statement code) {
     return endsInThrow(code)
-        && statementsIn(code).stream()
+        && TreeWalk.find(Statement.class, code)
             .noneMatch(step -> step instanceof Statement.Return || leavesLoopAround(code, step));
   }
 
   private static boolean leavesLoopAround(Statement code, Statement step) {
     return (step instanceof Statement.Break || step instanceof Statement.Continue)
-        && statementsIn(code).stream()
+        && TreeWalk.find(Statement.class, code)
             .noneMatch(own -> own.site().contains(step.site()) && own instanceof Statement.Loop);
   }
 
@@ -255,7 +247,8 @@ public final class Syntax {
 
   /** Returns the try blocks whose catch clauses hold {@code site}, outermost first. */
   public static Stream<Site> failedBefore(Site site, MethodSymbol method) {
-    return TreeWalk.find(Statement.Try.class, method.declaration())
+    return method
+        .find(Statement.Try.class)
         .filter(
             attempt ->
                 attempt.handlers().stream()

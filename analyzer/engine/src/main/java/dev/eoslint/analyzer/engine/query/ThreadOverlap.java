@@ -69,14 +69,13 @@ public final class ThreadOverlap {
   /** A {@code while} loop waits for something, perhaps for the last task. */
   private static boolean startsAllAtOnce(Site starter, MethodSymbol method, Frame frame) {
     Optional<Statement.Loop> loop =
-        CallStack.partsOf(method, Statement.Loop.class)
-            .filter(each -> each.site().equals(starter))
-            .findFirst();
+        method.find(Statement.Loop.class).filter(each -> each.site().equals(starter)).findFirst();
     if (loop.isPresent()) {
       return Set.of(Statement.LoopKind.FOR, Statement.LoopKind.FOR_EACH).contains(loop.get().kind())
           && onlyStarts(loop.get().body(), method.owner(), frame);
     }
-    return CallStack.partsOf(method, Expression.Call.class)
+    return method
+        .find(Expression.Call.class)
         .filter(call -> call.site().equals(starter))
         .anyMatch(call -> isParallel(call) || startsEach(call, method.owner(), frame));
   }

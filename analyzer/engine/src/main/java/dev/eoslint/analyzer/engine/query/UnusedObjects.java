@@ -38,7 +38,8 @@ public final class UnusedObjects {
   }
 
   private static List<Expression> receiversOfSetters(MethodSymbol method) {
-    return CallStack.partsOf(method, Expression.Call.class)
+    return method
+        .find(Expression.Call.class)
         .filter(call -> Guess.PLAIN_SETTER.matches(call.name()))
         .flatMap(call -> call.scope().stream())
         .toList();

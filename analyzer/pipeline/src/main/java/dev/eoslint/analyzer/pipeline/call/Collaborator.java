@@ -2,7 +2,6 @@ package dev.eoslint.analyzer.pipeline.call;
 
 import dev.eoslint.analyzer.dialect.effect.call.OperationName;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
-import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.UnfollowedCall;
 import dev.eoslint.analyzer.engine.state.Sources;
@@ -75,7 +74,7 @@ record Collaborator(String name, Reach reach, Guesser guesser) {
     List<Expression> uses =
         Syntax.typed(variable, call.frame()).local().stream().flatMap(LocalSymbol::uses).toList();
     return Syntax.methodAround(call.site(), call.frame()).stream()
-        .flatMap(method -> CallStack.partsOf(method, Expression.class))
+        .flatMap(method -> method.find(Expression.class))
         .flatMap(
             code ->
                 code instanceof Expression.Call getter

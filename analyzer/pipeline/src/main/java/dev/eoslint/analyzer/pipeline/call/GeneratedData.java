@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.pipeline.call;
 
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -42,7 +41,7 @@ final class GeneratedData {
                 each ->
                     each.owner().isConcreteClass()
                         && each.declaration().body().isPresent()
-                        && TreeWalk.find(Expression.Call.class, each.declaration())
+                        && each.find(Expression.Call.class)
                             .allMatch(
                                 call ->
                                     ON_COLLECTIONS.contains(call.name())

@@ -2,7 +2,6 @@ package dev.eoslint.analyzer.pipeline.call;
 
 import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
-import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.UnfollowedCall;
@@ -250,7 +249,7 @@ public record UnseenCalls(CallDefaults defaults) {
             .collect(Collectors.toSet());
     return !given.isEmpty()
         && Syntax.methodAround(call.site(), call.frame()).stream()
-            .flatMap(method -> CallStack.partsOf(method, Expression.Call.class))
+            .flatMap(method -> method.find(Expression.Call.class))
             .filter(setter -> setter.site().compareTo(call.site()) < 0)
             .filter(
                 setter ->

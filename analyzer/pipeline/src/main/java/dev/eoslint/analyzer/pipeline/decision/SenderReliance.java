@@ -7,7 +7,6 @@ import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.Operation;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.ir.TypeName;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
@@ -71,8 +70,7 @@ record SenderReliance(FlowCode code, FactCollector facts) {
   }
 
   private static Stream<Expression.Call> callsIn(MethodSymbol method) {
-    return method.declaration().body().stream()
-        .flatMap(body -> TreeWalk.find(Expression.Call.class, body));
+    return method.find(Expression.Call.class);
   }
 
   /**

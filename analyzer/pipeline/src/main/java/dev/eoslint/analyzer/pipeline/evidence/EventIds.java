@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.pipeline.evidence;
 
-import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
@@ -70,10 +69,12 @@ record EventIds(MethodSymbol entry, boolean copiesRecord) {
    */
   private List<Variable> receivedAt(Site place) {
     List<Variable> received = new ArrayList<>(entry.declaration().parameters());
-    CallStack.partsOf(entry, Statement.Loop.class)
+    entry
+        .find(Statement.Loop.class)
         .filter(loop -> loop.site().contains(place) && isOverRecords(loop))
         .forEach(loop -> loop.element().ifPresent(received::add));
-    CallStack.partsOf(entry, Statement.Block.class)
+    entry
+        .find(Statement.Block.class)
         .filter(block -> block.site().contains(place))
         .flatMap(
             block -> block.statements().stream().takeWhile(each -> !each.site().contains(place)))

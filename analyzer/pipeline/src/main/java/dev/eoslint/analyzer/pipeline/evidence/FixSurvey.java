@@ -2,7 +2,6 @@ package dev.eoslint.analyzer.pipeline.evidence;
 
 import dev.eoslint.analyzer.dialect.effect.call.StoreSetup;
 import dev.eoslint.analyzer.engine.domain.Frame;
-import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.facts.CallMeanings;
 import dev.eoslint.analyzer.facts.CallMeanings.Place;
@@ -156,7 +155,8 @@ record FixSurvey(FlowCode code, StoreSetup stores) {
                     .isEmpty())
         .anyMatch(
             round ->
-                CallStack.partsOf(ids.entry(), Statement.Loop.class)
+                ids.entry()
+                    .find(Statement.Loop.class)
                     .noneMatch(
                         loop -> loop.site().equals(round.loop()) && ids.isOverRecords(loop)));
   }

@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.pipeline.evidence;
 
-import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.ir.Expression;
@@ -47,7 +46,7 @@ final class LoopModes {
             .toList();
     statements =
         methods.stream()
-            .flatMap(method -> CallStack.partsOf(method, Statement.class))
+            .flatMap(method -> method.find(Statement.class))
             .filter(each -> isRepeated(each.site()))
             .toList();
   }

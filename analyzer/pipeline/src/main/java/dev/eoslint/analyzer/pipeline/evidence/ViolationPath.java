@@ -214,13 +214,13 @@ final class ViolationPath {
         && insert.frame().loops().containsAll(next.frame().loops())
         && CallStack.before(next.site(), next.frame())
             .filter(statement -> !earlier.contains(statement.site()))
-            .flatMap(statement -> Syntax.statementsIn(statement).stream())
+            .flatMap(statement -> TreeWalk.find(Statement.class, statement))
             .noneMatch(each -> endsLoop(each) || each instanceof Statement.Continue);
   }
 
   private static boolean leaves(Site loop, Statement.Catch handler) {
     return loop.contains(handler.site())
-        && Syntax.statementsIn(handler.body()).stream().anyMatch(ViolationPath::endsLoop);
+        && TreeWalk.find(Statement.class, handler.body()).anyMatch(ViolationPath::endsLoop);
   }
 
   private static boolean endsLoop(Statement statement) {

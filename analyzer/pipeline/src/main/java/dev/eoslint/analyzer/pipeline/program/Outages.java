@@ -73,7 +73,7 @@ public final class Outages {
   /** A handler that can rethrow tests the status, and only ends what a retry would not cure. */
   private static boolean mayBeRethrown(String exception, Frame frame) {
     return frame.entered().stream()
-        .flatMap(method -> TreeWalk.find(Statement.Try.class, method.declaration()))
+        .flatMap(method -> method.find(Statement.Try.class))
         .flatMap(attempt -> attempt.handlers().stream())
         .filter(it -> it.types().stream().anyMatch(type -> type.simpleName().equals(exception)))
         .anyMatch(it -> TreeWalk.find(Statement.Throw.class, it.body()).findAny().isPresent());

@@ -3,7 +3,6 @@ package dev.eoslint.analyzer.pipeline.suspect;
 import dev.eoslint.analyzer.engine.query.FixedSuppliers;
 import dev.eoslint.analyzer.engine.query.LazyGetters;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.knowledge.library.LibraryTypes;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
@@ -220,7 +219,8 @@ final class Buffers {
   }
 
   private static boolean empties(MethodSymbol method, FieldReads buffer) {
-    return TreeWalk.find(Expression.class, method.declaration())
+    return method
+        .find(Expression.class)
         .flatMap(
             each ->
                 each instanceof Expression.Call call && removes(call.name())

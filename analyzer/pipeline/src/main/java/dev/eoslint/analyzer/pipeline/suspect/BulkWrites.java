@@ -133,7 +133,7 @@ final class BulkWrites {
   }
 
   private static Stream<TypeSymbol> withAnonymous(TypeSymbol type) {
-    var made = TreeWalk.find(Expression.Creation.class, type.declaration());
+    var made = type.find(Expression.Creation.class);
     return Stream.concat(Stream.of(type), made.flatMap(it -> it.body().stream()).map(type::inner));
   }
 

@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.pipeline.suspect;
 
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Suspect;
 import dev.eoslint.analyzer.pipeline.call.KnownCalls.Meaning;
@@ -118,7 +117,8 @@ final class Processors {
   }
 
   private static Stream<String> callsOn(MethodSymbol method, FieldReads store) {
-    return TreeWalk.find(Expression.Call.class, method.declaration())
+    return method
+        .find(Expression.Call.class)
         .filter(call -> method.part(call).receiver().filter(store::include).isPresent())
         .map(Expression.Call::name);
   }

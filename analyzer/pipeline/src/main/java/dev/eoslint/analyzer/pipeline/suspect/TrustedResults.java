@@ -3,7 +3,6 @@ package dev.eoslint.analyzer.pipeline.suspect;
 import dev.eoslint.analyzer.dialect.delivery.InertCode;
 import dev.eoslint.analyzer.dialect.inject.Handlers;
 import dev.eoslint.analyzer.engine.domain.Frame;
-import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.facts.BufferingSend;
 import dev.eoslint.analyzer.ir.Expression;
@@ -48,7 +47,8 @@ public final class TrustedResults {
     method.locals().stream()
         .filter(local -> local.declaration().initialiser().filter(this::isResult).isPresent())
         .forEach(holders::add);
-    CallStack.partsOf(method, Expression.Assignment.class)
+    method
+        .find(Expression.Assignment.class)
         .filter(assignment -> isResult(assignment.value()))
         .forEach(assignment -> method.part(assignment.target()).variable().ifPresent(holders::add));
   }

@@ -75,8 +75,7 @@ public record IdleCode(HarmlessLibraries libraries, Optional<Catalogue> queries)
     } else if (method.declaration().body().isEmpty()) {
       return areImplementationsIdle(method, seen);
     }
-    return CallStack.partsOf(method, Expression.class)
-        .allMatch(part -> isIdle(part, method.owner(), seen));
+    return method.find(Expression.class).allMatch(part -> isIdle(part, method.owner(), seen));
   }
 
   private boolean isIdle(Expression code, TypeSymbol in, Set<MethodSymbol> seen) {

@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.dialect.effect.call;
 
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
-import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.spi.CallObserver;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.ir.Expression;
@@ -58,7 +57,8 @@ public final class StoreSetup implements CallObserver {
         .flatMap(type -> type.declaredMethods(method -> method.hasAnnotation("Bean")))
         .filter(
             method ->
-                CallStack.partsOf(method, Expression.Creation.class)
+                method
+                    .find(Expression.Creation.class)
                     .anyMatch(made -> classes.contains(made.type().simpleName())))
         .sorted(Comparator.comparing(method -> !method.declaration().hasAnnotation("Primary")))
         .map(

@@ -81,7 +81,7 @@ public final class DuplicateKeys {
     Stream<Expression> inHelpers =
         TreeWalk.find(Expression.Call.class, handler)
             .flatMap(call -> new TypedExpression(call, in).ownCallees().stream())
-            .flatMap(helper -> CallStack.partsOf(helper, Expression.class));
+            .flatMap(helper -> helper.find(Expression.class));
     return Stream.concat(TreeWalk.find(Expression.class, handler), inHelpers)
         .filter(code -> code instanceof Expression.Literal || code.dottedName().isPresent())
         .flatMap(code -> write.evaluate(code, in).text().stream())

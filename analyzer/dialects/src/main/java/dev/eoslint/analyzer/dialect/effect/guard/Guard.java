@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.dialect.effect.guard;
 
 import dev.eoslint.analyzer.engine.domain.Frame;
-import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
@@ -52,7 +51,7 @@ record Guard(Check check, Site condition, boolean taken, Optional<Boolean> found
     return found.isEmpty()
         && check.kind() == Check.Kind.LOOKUP
         && Syntax.methodAround(condition, frame).stream()
-            .flatMap(method -> CallStack.partsOf(method, Expression.Binary.class))
+            .flatMap(method -> method.find(Expression.Binary.class))
             .filter(test -> test.site().equals(condition))
             .anyMatch(
                 test ->
@@ -62,8 +61,7 @@ record Guard(Check check, Site condition, boolean taken, Optional<Boolean> found
   }
 
   private static boolean isLimit(Expression size, Expression limit) {
-    return size instanceof Expression.Call call
-        && call.name().equals("size")
+    return size.isCallOf("size")
         && (limit instanceof Expression.Literal number
             ? !Set.of("0", "1").contains(number.text())
             : limit

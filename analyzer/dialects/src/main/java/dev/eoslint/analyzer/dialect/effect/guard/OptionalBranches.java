@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
+import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Site;
@@ -87,7 +88,7 @@ public final class OptionalBranches {
             .flatMap(key -> nameOf(key).stream())
             .collect(Collectors.toSet());
     return Syntax.methodAround(call, frame).stream()
-        .flatMap(method -> CallStack.partsOf(method, Expression.class))
+        .flatMap(method -> method.find(Expression.class))
         .filter(test -> test.site().compareTo(call) < 0 && !test.site().contains(call))
         .filter(test -> !rejectsRecord(test, frame))
         .flatMap(OptionalBranches::testedForPresence)
@@ -126,7 +127,7 @@ public final class OptionalBranches {
 
   /** What follows such a branch is its alternative, and may have a check of its own. */
   private static boolean returnsAnswer(Statement.If branch) {
-    return Syntax.statementsIn(branch.whenTrue()).stream()
+    return TreeWalk.find(Statement.class, branch.whenTrue())
         .anyMatch(each -> each instanceof Statement.Return result && result.value().isPresent());
   }
 

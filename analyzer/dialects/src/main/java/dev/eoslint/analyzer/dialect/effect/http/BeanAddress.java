@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.dialect.effect.http;
 
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.symbols.ConstantTexts;
 import dev.eoslint.analyzer.symbols.JavaProject;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
@@ -47,7 +46,7 @@ final class BeanAddress {
   }
 
   private static Optional<String> baseOf(MethodSymbol bean) {
-    return TreeWalk.find(Expression.Call.class, bean.declaration())
+    return bean.find(Expression.Call.class)
         .filter(call -> call.arguments().size() == 1 && setsBase(call))
         .findFirst()
         .map(call -> textOf(call.arguments().get(0), bean));

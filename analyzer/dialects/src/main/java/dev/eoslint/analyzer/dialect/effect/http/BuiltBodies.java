@@ -6,7 +6,6 @@ import dev.eoslint.analyzer.engine.query.Reporting;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.LocalSymbol;
@@ -81,7 +80,7 @@ final class BuiltBodies {
 
   /** Code that is not followed may set the key in a body that it is given. */
   private static boolean mayBeFilledElsewhere(Expression.Name body, MethodSymbol in) {
-    return TreeWalk.find(Expression.Call.class, in.declaration())
+    return in.find(Expression.Call.class)
         .filter(call -> !Reporting.isReport(call.name()))
         .flatMap(call -> call.arguments().stream())
         .anyMatch(

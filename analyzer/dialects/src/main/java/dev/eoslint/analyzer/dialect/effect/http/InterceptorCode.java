@@ -73,7 +73,7 @@ final class InterceptorCode {
   private void addClass(TypeSymbol type) {
     classes.add(type);
     // gRPC interceptors set their headers in an anonymous forwarding call.
-    TreeWalk.find(Expression.Creation.class, type.declaration())
+    type.find(Expression.Creation.class)
         .forEach(creation -> creation.body().map(type::inner).ifPresent(classes::add));
   }
 

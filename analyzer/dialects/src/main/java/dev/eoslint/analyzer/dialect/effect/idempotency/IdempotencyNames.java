@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.dialect.effect.idempotency;
 
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
@@ -72,7 +71,7 @@ public final class IdempotencyNames {
   /** Returns whether one of {@code methods} has a variable or call that is named for such a key. */
   public static boolean isKeyUsedIn(List<MethodSymbol> methods) {
     return methods.stream()
-        .flatMap(method -> TreeWalk.find(Expression.class, method.declaration()))
+        .flatMap(method -> method.find(Expression.class))
         .flatMap(
             code ->
                 code instanceof Expression.Call call

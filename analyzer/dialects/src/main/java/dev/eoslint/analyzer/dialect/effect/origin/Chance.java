@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.dialect.effect.origin;
 
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
-import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
@@ -59,7 +58,7 @@ public record Chance() implements PathFact {
    */
   private static boolean isCompared(Invocation call) {
     return Syntax.methodAround(call.site(), call.frame()).stream()
-        .flatMap(method -> CallStack.partsOf(method, Expression.Binary.class))
+        .flatMap(method -> method.find(Expression.Binary.class))
         .filter(test -> COMPARISONS.contains(test.operator()))
         .flatMap(test -> Stream.of(test.left(), test.right()))
         .map(operand -> Syntax.initialiserOf(operand, call.frame()).orElse(operand))

@@ -21,7 +21,6 @@ import dev.eoslint.analyzer.dialect.effect.idempotency.WriteOperation;
 import dev.eoslint.analyzer.dialect.effect.origin.GeneratedId;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.AbstractValue.Opaque;
-import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.ThirdPartySemantics;
 import dev.eoslint.analyzer.engine.state.HeapObject;
@@ -306,7 +305,7 @@ public final class EntityWrites implements ThirdPartySemantics {
    */
   private static boolean mayRecoverInChain(Invocation write) {
     return write.frame().entered().stream()
-        .flatMap(method -> CallStack.partsOf(method, Expression.Call.class))
+        .flatMap(method -> method.find(Expression.Call.class))
         .anyMatch(call -> startsWith(call.name(), "onError", "onFailure"));
   }
 

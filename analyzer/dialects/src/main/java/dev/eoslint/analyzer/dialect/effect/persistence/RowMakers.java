@@ -4,7 +4,6 @@ import dev.eoslint.analyzer.dialect.effect.call.StoreSetup;
 import dev.eoslint.analyzer.dialect.effect.guard.Store;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.SourceFile;
@@ -41,7 +40,7 @@ record RowMakers(TypeSymbol entity, Store table, Invocation save) {
             .flatMap(file -> project().typesIn(file).stream())
             .flatMap(
                 type ->
-                    TreeWalk.find(Expression.class, type.declaration())
+                    type.find(Expression.class)
                         .filter(code -> maySave(new TypedExpression(code, type))))
             .map(Expression::site)
             .distinct()

@@ -6,7 +6,6 @@ import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
 import dev.eoslint.analyzer.dialect.effect.sql.SqlClassifier;
 import dev.eoslint.analyzer.dialect.spi.TextParser;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
-import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.ConfigMap;
@@ -66,7 +65,7 @@ record RowMaps(Invocation call) {
   Map<String, AbstractValue> row() {
     Stream<AbstractValue> listed =
         Syntax.methodAround(call.site(), call.frame()).stream()
-            .flatMap(method -> CallStack.partsOf(method, Expression.Call.class))
+            .flatMap(method -> method.find(Expression.Call.class))
             .filter(use -> LISTING.contains(use.name()))
             .flatMap(
                 use ->
@@ -100,7 +99,7 @@ record RowMaps(Invocation call) {
         CqlBuilders.isOfDriver(call)
             && text.indexOf(SqlClassifier.HOLE) == 0
             && Syntax.methodAround(call.site(), call.frame()).stream()
-                .flatMap(method -> CallStack.partsOf(method, Expression.Literal.class))
+                .flatMap(method -> method.find(Expression.Literal.class))
                 .anyMatch(
                     literal -> literal.text().toUpperCase(Locale.ROOT).startsWith("INSERT INTO"));
     return inserts ? "INSERT INTO # (#) VALUES (?)".replace('#', SqlClassifier.HOLE) : text;

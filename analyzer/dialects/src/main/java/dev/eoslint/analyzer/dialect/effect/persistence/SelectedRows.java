@@ -82,8 +82,7 @@ record SelectedRows(Check query, RowsReturned extent, boolean keyed, boolean may
   private static boolean mayThrow(Frame frame) {
     return calls(frame, Set.of("orElseThrow"))
         || frame.entered().stream()
-            .anyMatch(
-                method -> CallStack.partsOf(method, Statement.Throw.class).findAny().isPresent());
+            .anyMatch(method -> method.find(Statement.Throw.class).findAny().isPresent());
   }
 
   private boolean isInEachRound(Invocation assignment) {
@@ -99,7 +98,7 @@ record SelectedRows(Check query, RowsReturned extent, boolean keyed, boolean may
 
   private static boolean calls(Frame frame, Set<String> names) {
     return frame.entered().stream()
-        .flatMap(method -> CallStack.partsOf(method, Expression.Call.class))
+        .flatMap(method -> method.find(Expression.Call.class))
         .anyMatch(call -> names.contains(call.name()));
   }
 

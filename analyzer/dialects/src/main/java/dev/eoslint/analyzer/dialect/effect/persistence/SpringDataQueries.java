@@ -19,7 +19,6 @@ import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Effect.Basis;
 import dev.eoslint.analyzer.model.EffectKind;
@@ -49,7 +48,7 @@ record SpringDataQueries(EffectReporter reporter) {
     }
     boolean increments =
         Syntax.methodAround(invocation.site(), invocation.frame()).stream()
-            .flatMap(method -> TreeWalk.find(Expression.Call.class, method.declaration()))
+            .flatMap(method -> method.find(Expression.Call.class))
             .anyMatch(each -> each.name().equals("increment") && each.arguments().size() == 2);
     String call = repository.name() + ".save";
     reporter.happens(

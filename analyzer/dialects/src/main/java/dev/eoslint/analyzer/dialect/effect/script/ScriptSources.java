@@ -116,8 +116,8 @@ final class ScriptSources {
   private static Optional<MethodSymbol> beanFor(Variable variable, TypeSymbol in) {
     String name = textsOf(variable, "Qualifier", in).findFirst().orElse(variable.name());
     List<MethodSymbol> all =
-        in.project().filesContaining(SCRIPT_TYPE).stream()
-            .flatMap(file -> in.project().typesIn(file).stream())
+        in.project()
+            .typesMentioning(SCRIPT_TYPE)
             .flatMap(
                 type ->
                     type.declaredMethods(

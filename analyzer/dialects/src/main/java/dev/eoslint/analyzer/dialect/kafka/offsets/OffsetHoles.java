@@ -6,7 +6,6 @@ import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.TreeParts;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.model.PollingFault;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -44,7 +43,7 @@ public final class OffsetHoles {
     List<Enclosing> around = CallStack.around(poll.site(), poll.frame());
     List<TypeSymbol> types = typesOf(around);
     if (types.stream()
-        .flatMap(type -> TreeWalk.find(Expression.Call.class, type.declaration()))
+        .flatMap(type -> type.find(Expression.Call.class))
         .noneMatch(call -> TELLING_CALLS.contains(call.name()))) {
       return;
     }
@@ -126,7 +125,7 @@ public final class OffsetHoles {
     boolean compares =
         code instanceof Expression.Binary test
             ? COMPARISONS.contains(test.operator())
-            : code instanceof Expression.Call call && call.name().equals("equals");
+            : code.isCallOf("equals");
     List<Expression> parts = compares ? TreeParts.of(code) : List.of();
     return parts.subList(Math.max(0, parts.size() - 2), parts.size());
   }

@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.dialect.kafka.offsets;
 
-import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.query.DataSlices;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.ir.Expression;
@@ -99,7 +98,7 @@ final class OffsetOrigins {
   private static boolean follows(String name, TypedExpression code) {
     Site site = code.expression().site();
     return Syntax.declaredAround(site, code.in()).stream()
-        .flatMap(method -> CallStack.partsOf(method, Expression.Call.class))
+        .flatMap(method -> method.find(Expression.Call.class))
         .anyMatch(
             call ->
                 call.name().equals(name)

@@ -13,7 +13,6 @@ import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.Handling;
-import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.model.PollingFault;
 import dev.eoslint.analyzer.model.Value;
@@ -135,8 +134,7 @@ public record OffsetSemantics(FactCollector facts) {
         .anyMatch(
             each ->
                 each instanceof Statement.ExpressionStatement only
-                    && only.expression() instanceof Expression.Call call
-                    && call.name().equals("seek"));
+                    && only.expression().isCallOf("seek"));
   }
 
   private static boolean isOffsetOfRecord(AbstractValue value, State state) {

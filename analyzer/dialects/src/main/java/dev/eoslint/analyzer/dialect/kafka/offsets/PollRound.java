@@ -182,7 +182,7 @@ final class PollRound {
   }
 
   private static boolean leavesOrCounts(Statement branch) {
-    return Syntax.expressionsIn(branch).stream().anyMatch(each -> each.assigned().isPresent())
+    return TreeWalk.find(Expression.class, branch).anyMatch(each -> each.assigned().isPresent())
         || TreeWalk.find(Statement.class, branch)
             .anyMatch(
                 each ->

@@ -5,7 +5,6 @@ import dev.eoslint.analyzer.dialect.inject.SingletonBeans;
 import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.symbols.JavaProject;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -119,7 +118,9 @@ public final class BeanMethods {
   /** A class of the project that is a producer may give each thread another one. */
   private static boolean createsProducer(MethodSymbol maker) {
     List<JavaType> created =
-        TreeWalk.find(Expression.Creation.class, maker.owner().declaration())
+        maker
+            .owner()
+            .find(Expression.Creation.class)
             .map(creation -> maker.owner().resolve(creation.type()))
             .toList();
     return created.stream().anyMatch(type -> KafkaTypes.KAFKA_PRODUCER.equals(type.name()))

@@ -39,7 +39,7 @@ final class IdGuards {
 
   /** Code that leaves if the key is there goes on without it. */
   private static boolean findsKey(Expression test) {
-    return test instanceof Expression.Call call && call.name().equals("containsKey");
+    return test.isCallOf("containsKey");
   }
 
   private static boolean leaves(Statement arm) {

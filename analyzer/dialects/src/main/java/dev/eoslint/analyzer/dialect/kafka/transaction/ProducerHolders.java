@@ -224,6 +224,6 @@ final class ProducerHolders {
   }
 
   <T> Stream<T> find(Class<T> form) {
-    return family.stream().flatMap(each -> TreeWalk.find(form, each.declaration()));
+    return family.stream().flatMap(each -> each.find(form));
   }
 }

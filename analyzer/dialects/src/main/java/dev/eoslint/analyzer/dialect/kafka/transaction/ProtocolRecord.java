@@ -15,7 +15,6 @@ import dev.eoslint.analyzer.facts.ProducerCallFact;
 import dev.eoslint.analyzer.facts.ProtocolSite;
 import dev.eoslint.analyzer.facts.ProtocolSite.Timing;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.model.ProducerCall;
 import dev.eoslint.analyzer.model.ProducerState;
 import dev.eoslint.analyzer.model.Sighting;
@@ -204,7 +203,7 @@ public record ProtocolRecord(FactCollector facts) {
    */
   private static boolean followsBegin(Invocation end) {
     return Syntax.methodAround(end.site(), end.frame()).stream()
-        .flatMap(method -> TreeWalk.find(Expression.Call.class, method.declaration()))
+        .flatMap(method -> method.find(Expression.Call.class))
         .filter(call -> call.name().equals("beginTransaction"))
         .anyMatch(begin -> begin.site().compareTo(end.site()) < 0);
   }

@@ -7,7 +7,6 @@ import dev.eoslint.analyzer.facts.ProducerCallFact;
 import dev.eoslint.analyzer.facts.ProtocolSite;
 import dev.eoslint.analyzer.facts.ProtocolSite.Timing;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.ProducerCall.Kind;
 import dev.eoslint.analyzer.model.Site;
@@ -47,7 +46,7 @@ public final class UnvisitedCalls {
   }
 
   private static void note(TypeSymbol type, Set<Site> visited, FactCollector facts) {
-    List<Expression> all = TreeWalk.find(Expression.class, type.declaration()).toList();
+    List<Expression> all = type.find(Expression.class).toList();
     for (Expression code : all) {
       for (Kind kind : STEPS) {
         if (names(code, kind.method()) && !visited.contains(code.site()) && !isDead(code, type)) {
@@ -73,7 +72,7 @@ public final class UnvisitedCalls {
 
   /** A string can name the method for reflection. */
   private static boolean names(Expression code, String method) {
-    return (code instanceof Expression.Call call && call.name().equals(method))
+    return (code.isCallOf(method))
         || (code instanceof Expression.MethodReference reference && reference.name().equals(method))
         || (code instanceof Expression.Literal literal && literal.text().equals(method));
   }

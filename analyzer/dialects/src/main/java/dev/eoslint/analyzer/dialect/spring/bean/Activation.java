@@ -5,7 +5,6 @@ import dev.eoslint.analyzer.dialect.spring.bean.BeanConditions.Match;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaProject;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
@@ -190,14 +189,12 @@ public final class Activation {
     return project.subtypesOf(type).findAny().isPresent()
         || type.declaration().annotation("Builder").isPresent()
         || project.mentions(name + "::new")
-        || project.filesContaining(name).stream()
-            .flatMap(file -> project.typesIn(file).stream())
-            .anyMatch(user -> hasLiveCreation(user, type, conditions));
+        || project.typesMentioning(name).anyMatch(user -> hasLiveCreation(user, type, conditions));
   }
 
   private static boolean hasLiveCreation(
       TypeSymbol user, TypeSymbol type, BeanConditions conditions) {
-    return TreeWalk.find(Expression.Creation.class, user.declaration())
+    return user.find(Expression.Creation.class)
         .filter(creation -> creation.type().simpleName().equals(type.declaration().name()))
         .filter(
             creation ->

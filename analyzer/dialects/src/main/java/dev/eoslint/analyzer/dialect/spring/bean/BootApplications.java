@@ -3,7 +3,6 @@ package dev.eoslint.analyzer.dialect.spring.bean;
 import dev.eoslint.analyzer.dialect.inject.AnnotationValue;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.project.AnalysisUnit;
 import dev.eoslint.analyzer.source.Deferred;
@@ -168,7 +167,8 @@ public final class BootApplications {
   }
 
   private static Stream<String> profilesOf(TypeSymbol application) {
-    return TreeWalk.find(Expression.Call.class, application.declaration())
+    return application
+        .find(Expression.Call.class)
         .filter(
             call -> call.name().equals("setAdditionalProfiles") || call.name().equals("profiles"))
         .flatMap(call -> call.arguments().stream())

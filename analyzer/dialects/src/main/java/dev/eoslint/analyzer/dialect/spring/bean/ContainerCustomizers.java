@@ -47,8 +47,8 @@ public record ContainerCustomizers(ModuleContext module) {
   public boolean onlyIgnoredOnesCall(String setter) {
     JavaProject project = module.project();
     List<MethodSymbol> callers =
-        project.filesContaining(setter).stream()
-            .flatMap(file -> project.typesIn(file).stream())
+        project
+            .typesMentioning(setter)
             .flatMap(TypeSymbol::declaredMethods)
             .filter(method -> CalledNames.in(method.declaration()).contains(setter))
             .toList();

@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.dialect.spring.bean;
 
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.StepBack;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -45,7 +44,8 @@ final class Launches {
   /** Returns what {@code method} starts; nothing if a part of that cannot be read. */
   static Optional<List<Launch>> in(MethodSymbol method) {
     Launches launches = new Launches(method);
-    TreeWalk.find(Expression.class, method.declaration())
+    method
+        .find(Expression.class)
         .filter(each -> each instanceof Expression.Call || each instanceof Expression.Creation)
         .forEach(launches::contextOf);
     return launches.readable ? Optional.of(launches.leaves()) : Optional.empty();

@@ -2,11 +2,9 @@ package dev.eoslint.analyzer.dialect.spring.bean;
 
 import dev.eoslint.analyzer.dialect.inject.Execution;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
-import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.facts.FlowFact;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Grounds;
@@ -85,7 +83,7 @@ public record PostProcessors(SpringBeans beans) {
   }
 
   private static Stream<TypeSymbol> anonymousIn(TypeSymbol type) {
-    return TreeWalk.find(Expression.Creation.class, type.declaration())
+    return type.find(Expression.Creation.class)
         .flatMap(creation -> creation.body().stream())
         .map(type::inner);
   }
@@ -120,11 +118,9 @@ public record PostProcessors(SpringBeans beans) {
   private static Stream<JavaType> testedTypes(MethodSymbol callback) {
     TypeSymbol owner = callback.owner();
     return Stream.of(
-            TreeWalk.find(Expression.InstanceOf.class, owner.declaration())
-                .map(Expression.InstanceOf::type),
-            TreeWalk.find(Expression.Cast.class, owner.declaration()).map(Expression.Cast::type),
-            CallStack.partsOf(callback, Expression.ClassLiteral.class)
-                .map(Expression.ClassLiteral::type))
+            owner.find(Expression.InstanceOf.class).map(Expression.InstanceOf::type),
+            owner.find(Expression.Cast.class).map(Expression.Cast::type),
+            callback.find(Expression.ClassLiteral.class).map(Expression.ClassLiteral::type))
         .flatMap(types -> types)
         .filter(type -> !type.simpleName().endsWith("Exception"))
         .filter(type -> !type.simpleName().equals(owner.declaration().name()))
@@ -139,8 +135,9 @@ public record PostProcessors(SpringBeans beans) {
 
   private static boolean replaces(MethodSymbol callback) {
     Variable bean = callback.declaration().parameters().get(0);
-    List<Expression.Lambda> lambdas = CallStack.partsOf(callback, Expression.Lambda.class).toList();
-    return CallStack.partsOf(callback, Statement.Return.class)
+    List<Expression.Lambda> lambdas = callback.find(Expression.Lambda.class).toList();
+    return callback
+        .find(Statement.Return.class)
         .filter(it -> lambdas.stream().noneMatch(lambda -> lambda.site().contains(it.site())))
         .flatMap(returned -> returned.value().stream())
         .anyMatch(

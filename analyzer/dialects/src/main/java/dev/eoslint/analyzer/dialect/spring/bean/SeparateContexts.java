@@ -3,7 +3,6 @@ package dev.eoslint.analyzer.dialect.spring.bean;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.dialect.spi.ModulePart;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.symbols.JavaProject;
@@ -177,7 +176,8 @@ public final class SeparateContexts {
     return project.typesIn(user).stream()
         .anyMatch(
             scope ->
-                TreeWalk.find(Expression.Creation.class, scope.declaration())
+                scope
+                    .find(Expression.Creation.class)
                     .anyMatch(creation -> scope.resolve(creation.type()).is(type.qualifiedName())));
   }
 }

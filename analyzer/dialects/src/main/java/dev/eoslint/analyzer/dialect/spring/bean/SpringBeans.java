@@ -3,7 +3,6 @@ package dev.eoslint.analyzer.dialect.spring.bean;
 import dev.eoslint.analyzer.dialect.inject.AnnotationValue;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.dialect.spring.bean.BeanConditions.Match;
-import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.query.CalledNames;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Expression;
@@ -203,7 +202,8 @@ public final class SpringBeans {
     /** Returns the classes of the project that its method creates, anonymous ones included. */
     Stream<TypeSymbol> createdTypes() {
       TypeSymbol owner = method.owner();
-      return CallStack.partsOf(method, Expression.Creation.class)
+      return method
+          .find(Expression.Creation.class)
           .flatMap(
               made ->
                   made

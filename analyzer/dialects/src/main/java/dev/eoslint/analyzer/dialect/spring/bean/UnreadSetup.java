@@ -2,7 +2,6 @@ package dev.eoslint.analyzer.dialect.spring.bean;
 
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.UnreadInput;
 import dev.eoslint.analyzer.symbols.JavaProject;
@@ -36,7 +35,7 @@ public record UnreadSetup(JavaProject project) {
         .reduce((outer, inner) -> inner)
         .flatMap(
             type ->
-                TreeWalk.find(Expression.Call.class, type.declaration())
+                type.find(Expression.Call.class)
                     .filter(call -> call.site().equals(site))
                     .findFirst()
                     .map(call -> new TypedExpression(call, type)));

@@ -3,7 +3,6 @@ package dev.eoslint.analyzer.dialect.spring.bean;
 import dev.eoslint.analyzer.dialect.inject.ConstantNames;
 import dev.eoslint.analyzer.dialect.inject.Execution;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
-import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.ir.Expression;
@@ -31,8 +30,7 @@ record UnseenProducers(FactCollector facts) {
     AbstractValue held = at.attribute(made, SpringTypes.FACTORY_ATTRIBUTE).orElse(made);
     if (!(template || SpringTypes.declaredAs(SpringTypes.PRODUCER_FACTORY).contains(type))
         || held.references().stream().anyMatch(id -> facts.client(id).isPresent())
-        || CallStack.partsOf(bean.method(), Expression.Call.class)
-            .noneMatch(UnseenProducers::passesId)) {
+        || bean.method().find(Expression.Call.class).noneMatch(UnseenProducers::passesId)) {
       return made;
     }
     List<ClientConfig> unknown = List.of(ClientConfig.unknown(ClientRole.PRODUCER));

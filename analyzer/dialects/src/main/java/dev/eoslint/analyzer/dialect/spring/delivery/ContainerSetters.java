@@ -170,7 +170,7 @@ final class ContainerSetters implements CallObserver {
         beans.typesMentioning("ConcurrentKafkaListenerContainerFactory").stream()
             .flatMap(
                 type ->
-                    TreeWalk.find(Expression.Call.class, type.declaration())
+                    type.find(Expression.Call.class)
                         .filter(
                             call ->
                                 LibraryName.CONTAINER_SETTER.matches(call.name())

@@ -3,7 +3,6 @@ package dev.eoslint.analyzer.dialect.spring.delivery;
 import dev.eoslint.analyzer.dialect.inject.AnnotationValue;
 import dev.eoslint.analyzer.dialect.inject.ConstantNames;
 import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotation;
-import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.query.Reporting;
 import dev.eoslint.analyzer.facts.Handling;
 import dev.eoslint.analyzer.ir.Expression;
@@ -92,7 +91,8 @@ record RetryTopics(ListenerContainer owner, MergedAnnotation annotation) {
         .usesOf(parameter)
         .anyMatch(
             use ->
-                CallStack.partsOf(method, Expression.Call.class)
+                method
+                    .find(Expression.Call.class)
                     .noneMatch(
                         call ->
                             Reporting.isReport(call.name()) && call.site().contains(use.site())));

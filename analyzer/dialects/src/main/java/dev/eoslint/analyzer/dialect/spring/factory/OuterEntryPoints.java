@@ -3,7 +3,6 @@ package dev.eoslint.analyzer.dialect.spring.factory;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
@@ -89,7 +88,8 @@ record OuterEntryPoints(SpringBeans beans) {
    * Returns whether it calls the service on a field. A constant argument might turn the send off.
    */
   private static boolean calls(MethodSymbol caller, MethodSymbol service) {
-    return TreeWalk.find(Expression.Call.class, caller.declaration())
+    return caller
+        .find(Expression.Call.class)
         .filter(
             call ->
                 caller.part(call).mayCall(service)
@@ -98,8 +98,9 @@ record OuterEntryPoints(SpringBeans beans) {
         .filter(
             call ->
                 Stream.<Expression>concat(
-                        TreeWalk.find(Expression.Lambda.class, caller.declaration()),
-                        TreeWalk.find(Expression.Creation.class, caller.declaration())
+                        caller.find(Expression.Lambda.class),
+                        caller
+                            .find(Expression.Creation.class)
                             .filter(made -> made.body().isPresent()))
                     .noneMatch(code -> code.site().contains(call.site())))
         .flatMap(

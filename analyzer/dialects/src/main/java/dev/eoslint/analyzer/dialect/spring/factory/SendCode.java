@@ -2,7 +2,6 @@ package dev.eoslint.analyzer.dialect.spring.factory;
 
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.Optional;
@@ -19,7 +18,8 @@ record SendCode(String template, String send, boolean isStatement) {
 
   /** Reads the send at {@code site}, with blanks for all but short lists of plain names. */
   static Optional<SendCode> at(Site site, MethodSymbol method) {
-    return TreeWalk.find(Expression.Call.class, method.declaration())
+    return method
+        .find(Expression.Call.class)
         .filter(call -> call.site().equals(site))
         .findFirst()
         .map(
@@ -27,7 +27,8 @@ record SendCode(String template, String send, boolean isStatement) {
                 new SendCode(
                     call.scope().flatMap(SendCode::nameOf).orElse("<template>"),
                     "%s(%s)".formatted(call.name(), argumentsOf(call)),
-                    TreeWalk.find(Statement.ExpressionStatement.class, method.declaration())
+                    method
+                        .find(Statement.ExpressionStatement.class)
                         .anyMatch(statement -> statement.expression().equals(call))));
   }
 

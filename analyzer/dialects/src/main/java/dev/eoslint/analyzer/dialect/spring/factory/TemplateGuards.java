@@ -57,7 +57,7 @@ record TemplateGuards(SpringBeans beans) {
     return TreeWalk.find(Expression.class, type)
         .filter(
             it ->
-                (it instanceof Expression.Call call && call.name().equals(method))
+                (it.isCallOf(method))
                     || (it instanceof Expression.MethodReference reference
                         && reference.name().equals(method)));
   }
@@ -79,7 +79,8 @@ record TemplateGuards(SpringBeans beans) {
   }
 
   private static boolean isOnlyLogged(Site asked, TypeSymbol symbol) {
-    return TreeWalk.find(Statement.class, symbol.declaration())
+    return symbol
+        .find(Statement.class)
         .filter(each -> each.site().contains(asked))
         .anyMatch(each -> each instanceof Statement.If ? onlyLogs(each, symbol) : isLog(each));
   }

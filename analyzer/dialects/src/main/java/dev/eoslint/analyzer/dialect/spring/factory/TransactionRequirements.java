@@ -20,7 +20,6 @@ import dev.eoslint.analyzer.facts.PipelineFact;
 import dev.eoslint.analyzer.facts.Transactions;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.model.Copies;
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.Explanation;
@@ -292,7 +291,8 @@ public final class TransactionRequirements implements CallObserver {
   }
 
   private static boolean mayOpenTransaction(MethodSymbol method) {
-    return TreeWalk.find(Expression.Call.class, method.declaration())
+    return method
+        .find(Expression.Call.class)
         .anyMatch(call -> call.name().equals("getTransaction") && call.arguments().size() == 1);
   }
 

@@ -8,7 +8,6 @@ import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.engine.query.CalledNames;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
@@ -72,7 +71,8 @@ record DeadLetterHandlers(SpringBeans beans) {
         .filter(maker -> !CalledNames.in(maker.declaration()).contains("doNotConfigureDlt"))
         .flatMap(
             maker ->
-                TreeWalk.find(Expression.Call.class, maker.declaration())
+                maker
+                    .find(Expression.Call.class)
                     .filter(call -> call.name().equals("dltHandlerMethod"))
                     .flatMap(call -> named(call.arguments(), maker, listener)));
   }

@@ -15,7 +15,6 @@ import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.facts.ContainerFact;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.IgnoredSetting;
@@ -183,7 +182,8 @@ record ListenerContainers(
         .filter(
             bean ->
                 bean.type().simpleName().equals(SHARE_FACTORY)
-                    || TreeWalk.find(Expression.Creation.class, bean.method().declaration())
+                    || bean.method()
+                        .find(Expression.Creation.class)
                         .anyMatch(made -> made.type().simpleName().equals(SHARE_FACTORY)))
         .isPresent();
   }
