@@ -483,6 +483,15 @@
               <arg>-XDstringConcat=inline</arg>
             </compilerArgs>
           </configuration>
+          <executions>
+            <!-- The names of local variables would add a tenth to the jars, which count twice against Maven Central's allowance. -->
+            <execution>
+              <id>default-compile</id>
+              <configuration>
+                <debuglevel>lines,source</debuglevel>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -802,8 +811,11 @@
                   <doclint>none</doclint>
                   <detectOfflineLinks>false</detectOfflineLinks>
                   <locale>en</locale>
+                  <nohelp>true</nohelp>
                   <noindex>true</noindex>
+                  <nonavbar>true</nonavbar>
                   <notimestamp>true</notimestamp>
+                  <notree>true</notree>
                   <quiet>true</quiet>
                   <use>false</use>
                 </configuration>
@@ -819,6 +831,10 @@
                 <goals>
                   <goal>jar-no-fork</goal>
                 </goals>
+                <configuration>
+                  <!-- The main jar has them. -->
+                  <excludeResources>true</excludeResources>
+                </configuration>
               </execution>
             </executions>
           </plugin>

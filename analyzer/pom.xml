@@ -57,19 +57,6 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <executions>
-          <!-- The names of local variables would add a tenth to the jars, which count twice against Maven Central's allowance. -->
-          <execution>
-            <id>default-compile</id>
-            <configuration>
-              <debuglevel>lines,source</debuglevel>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- Classes run side by side, with a thread for each core. One that changes the JVM's state needs @Isolated. -->

@@ -190,6 +190,23 @@
                     <include>org/**</include>
                     <include>plugin.properties</include>
                   </includes>
+                  <!-- A layered layout edits and stores no model, attaches no comments and packs no polyominoes. -->
+                  <excludes>
+                    <exclude>org/eclipse/elk/alg/common/polyomino/**</exclude>
+                    <exclude>org/eclipse/elk/alg/common/spore/**</exclude>
+                    <exclude>org/eclipse/elk/core/comments/**</exclude>
+                    <exclude>org/eclipse/emf/common/command/**</exclude>
+                    <exclude>org/eclipse/emf/ecore/xmi/**</exclude>
+                    <exclude>org/eclipse/emf/ecore/xml/**</exclude>
+                  </excludes>
+                </filter>
+                <!-- Fixes edit the text, and never print a tree. -->
+                <filter>
+                  <artifact>com.github.javaparser:*</artifact>
+                  <excludes>
+                    <exclude>**/printer/concretesyntaxmodel/**</exclude>
+                    <exclude>**/printer/lexicalpreservation/**</exclude>
+                  </excludes>
                 </filter>
                 <!-- Gson loads some of its adapters by name. -->
                 <filter>

@@ -35,20 +35,5 @@
         </plugin>
       </plugins>
     </pluginManagement>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <executions>
-          <!-- As in the analyzer, the names of local variables are left out to keep the release small. -->
-          <execution>
-            <id>default-compile</id>
-            <configuration>
-              <debuglevel>lines,source</debuglevel>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
   </build>
 </project>

@@ -78,9 +78,9 @@ final class SharedCode {
   /** Its own unit would take such a method for a handler that no pipeline runs. */
   private boolean isSharedWithoutClient(MethodSymbol method) {
     return !callers.contains(method)
-        && project
-            .sources()
-            .file(method.owner().file().path())
+        && method
+            .owner()
+            .source()
             .filter(file -> file.matters() && !file.isInLibrary() && !own.test(file))
             .isPresent();
   }

@@ -276,8 +276,7 @@ final class UnitAnalysis {
                 file -> own.contains(file) || claimed.contains(file.path()),
                 this::isClaimed));
     entries.types().stream()
-        .filter(
-            type -> project.sources().file(type.file().path()).filter(own::contains).isPresent())
+        .filter(type -> type.source().filter(own::contains).isPresent())
         .forEach(
             type ->
                 interpreter.createUnreadClients(

@@ -7,7 +7,6 @@ import dev.eoslint.analyzer.config.spring.RemoteSources;
 import dev.eoslint.analyzer.config.spring.SpringEnvironment;
 import dev.eoslint.analyzer.coverage.Endpoint;
 import dev.eoslint.analyzer.infra.deployment.Deployments;
-import dev.eoslint.analyzer.infra.deployment.Environment;
 import dev.eoslint.analyzer.infra.deployment.PackagedSettings;
 import dev.eoslint.analyzer.infra.deployment.ServedConfiguration;
 import dev.eoslint.analyzer.model.ApplicationModule;
@@ -102,7 +101,8 @@ record UnseenServers(
   private Optional<Site> importOf(ApplicationModule module, PackagedSettings packaged) {
     List<ConfigDocument> documents = packaged.documentsOf(module);
     Stream<Site> ofVariables =
-        environmentsOf(module)
+        deployments
+            .environmentsOf(module)
             .flatMap(each -> each.variables().entrySet().stream())
             .filter(
                 each ->
@@ -144,7 +144,8 @@ record UnseenServers(
    */
   private boolean hasServedFiles(ApplicationModule module) {
     return deployments.stated().stream().anyMatch(file -> file.entry().covers(module))
-        || environmentsOf(module)
+        || deployments
+            .environmentsOf(module)
             .flatMap(each -> each.attached().stream())
             .anyMatch(
                 file -> file.loading() == Loading.IMPORTED || file.loading() == Loading.ALWAYS)
@@ -164,9 +165,5 @@ record UnseenServers(
                     file.name().startsWith(name + ".")
                         || (file.name().startsWith(name + "-")
                             && Environments.isProduction(file.name().substring(name.length()))));
-  }
-
-  private Stream<Environment> environmentsOf(ApplicationModule module) {
-    return deployments.environments().getOrDefault(module, List.of()).stream();
   }
 }

@@ -9,7 +9,6 @@ import dev.eoslint.analyzer.config.spring.ProfileActivation;
 import dev.eoslint.analyzer.config.spring.SpringEnvironment;
 import dev.eoslint.analyzer.coverage.Endpoint;
 import dev.eoslint.analyzer.infra.deployment.Deployments;
-import dev.eoslint.analyzer.infra.deployment.Environment;
 import dev.eoslint.analyzer.infra.deployment.StatedFile;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.ApplicationModule;
@@ -157,7 +156,8 @@ final class UntiedConfiguration {
         .distinct()
         .flatMap(
             module ->
-                environmentsOf(module)
+                deployments
+                    .environmentsOf(module)
                     .flatMap(each -> each.unrendered().stream())
                     .flatMap(
                         site ->
@@ -171,10 +171,6 @@ final class UntiedConfiguration {
                                             true,
                                             "This part of the deployment was not rendered, and may change the Kafka settings.",
                                             "Name the output of 'kustomize build' or 'helm template' under 'configuration' in the settings."))));
-  }
-
-  private Stream<Environment> environmentsOf(ApplicationModule module) {
-    return deployments.environments().getOrDefault(module, List.of()).stream();
   }
 
   private void findTied() {
@@ -259,7 +255,8 @@ final class UntiedConfiguration {
     ApplicationModule owner = workspace.modules().owning(file.path());
     return file.name().contains("-")
         && workspace.activeProfiles().isEmpty()
-        && environmentsOf(owner)
+        && deployments
+            .environmentsOf(owner)
             .allMatch(
                 each ->
                     each.activation() != ProfileActivation.OPEN
@@ -327,7 +324,8 @@ final class UntiedConfiguration {
         .anyMatch(
             name ->
                 isPackaged(file)
-                    || environmentsOf(name.module())
+                    || deployments
+                        .environmentsOf(name.module())
                         .flatMap(each -> each.variables().entrySet().stream())
                         .filter(
                             each ->

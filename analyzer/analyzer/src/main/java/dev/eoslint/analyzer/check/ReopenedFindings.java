@@ -24,21 +24,7 @@ final class ReopenedFindings {
   }
 
   private static Finding withReason(Finding own, String reason) {
-    return new Finding(
-        own.rule(),
-        own.severity(),
-        own.confidence(),
-        own.message(),
-        own.site(),
-        own.related(),
-        own.path(),
-        (own.why() + " " + reason).strip(),
-        own.fix(),
-        own.counterexample(),
-        own.parts(),
-        own.evidence(),
-        own.lowered(),
-        own.circumstances(),
-        own.remedy());
+    return own.retold(
+        own.related(), (own.why() + " " + reason).strip(), own.counterexample(), own.parts());
   }
 }

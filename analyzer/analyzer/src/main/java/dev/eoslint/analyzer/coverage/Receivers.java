@@ -77,8 +77,8 @@ record Receivers(FileSyntax syntax) {
   }
 
   private static boolean overrides(TypeSymbol type, String method) {
-    return type.lineage().stream()
-        .flatMap(each -> each.declaration().methods().stream())
+    return type.allMethods()
+        .map(MethodSymbol::declaration)
         .anyMatch(each -> each.name().equals(method) && each.body().isPresent());
   }
 

@@ -125,11 +125,7 @@ final class JavaCode {
             .flatMap(attempt -> attempt.resources().stream());
     return Stream.concat(inBlocks, resources)
         .filter(statement -> text.end(statement.site()) <= text.start(site))
-        .flatMap(
-            statement ->
-                statement instanceof Statement.LocalVariables locals
-                    ? locals.variables().stream()
-                    : Stream.empty());
+        .flatMap(statement -> statement.variables().stream());
   }
 
   /** Returns the locals, parameters and fields of this file that code at {@code site} can read. */

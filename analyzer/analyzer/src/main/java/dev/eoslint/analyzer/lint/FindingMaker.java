@@ -108,7 +108,7 @@ record FindingMaker(LintSettings settings, Predicate<Problem> isPromised) {
     others.forEach(site -> related.add(new RelatedSite(site, "it also applies here")));
     // Some formats have no related places.
     String also = " It also applies to %s.".formatted(named(others, first.site().file()));
-    return with(first, related, (first.why() + also).strip(), first.counterexample(), parts);
+    return first.retold(related, (first.why() + also).strip(), first.counterexample(), parts);
   }
 
   /** A few lines of the finding's own file are listed, and other places are counted. */
@@ -122,26 +122,6 @@ record FindingMaker(LintSettings settings, Predicate<Problem> isPromised) {
 
   /** Returns {@code finding} with other related places and another counterexample. */
   static Finding with(Finding finding, List<RelatedSite> related, Counterexample run) {
-    return with(finding, related, finding.why(), run, finding.parts());
-  }
-
-  private static Finding with(
-      Finding old, List<RelatedSite> related, String why, Counterexample run, List<Finding> parts) {
-    return new Finding(
-        old.rule(),
-        old.severity(),
-        old.confidence(),
-        old.message(),
-        old.site(),
-        related,
-        old.path(),
-        why,
-        old.fix(),
-        run,
-        parts,
-        old.evidence(),
-        old.lowered(),
-        old.circumstances(),
-        old.remedy());
+    return finding.retold(related, finding.why(), run, finding.parts());
   }
 }

@@ -52,21 +52,7 @@ final class Repetitions {
     // Some formats have no related places.
     String rules =
         others.stream().map(Finding::rule).distinct().collect(Collectors.joining(" and "));
-    return new Finding(
-        rule,
-        own.severity(),
-        own.confidence(),
-        own.message(),
-        own.site(),
-        related,
-        own.path(),
-        "%s This is also the cause of %s.".formatted(own.why(), rules).strip(),
-        own.fix(),
-        own.counterexample(),
-        parts,
-        own.evidence(),
-        own.lowered(),
-        own.circumstances(),
-        own.remedy());
+    String why = "%s This is also the cause of %s.".formatted(own.why(), rules).strip();
+    return own.retold(related, why, own.counterexample(), parts);
   }
 }

@@ -51,8 +51,7 @@ public record Nesting(Site outer, List<Site> calls, Frame frame) {
     return TreeWalk.find(Expression.Call.class, level.statement())
         .filter(call -> !call.name().equals("forEach"))
         .flatMap(call -> call.arguments().stream())
-        .filter(
-            each -> each instanceof Expression.Lambda || each instanceof Expression.MethodReference)
+        .filter(each -> each.isFunction())
         .anyMatch(function -> function.site().contains(level.call()));
   }
 }

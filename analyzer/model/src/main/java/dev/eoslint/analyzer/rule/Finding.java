@@ -208,6 +208,28 @@ public record Finding(
     return lowered ? Severity.WARNING : severity;
   }
 
+  /** Returns this finding with another account of it. */
+  @Internal
+  public Finding retold(
+      List<RelatedSite> places, String reason, Counterexample run, List<Finding> folded) {
+    return new Finding(
+        rule,
+        severity,
+        confidence,
+        message,
+        site,
+        places,
+        path,
+        reason,
+        fix,
+        run,
+        folded,
+        evidence,
+        lowered,
+        circumstances,
+        remedy);
+  }
+
   /** Returns the parts, or else this finding. Baselines and fingerprints know only these. */
   public List<Finding> unfolded() {
     return parts.isEmpty() ? List.of(this) : parts;

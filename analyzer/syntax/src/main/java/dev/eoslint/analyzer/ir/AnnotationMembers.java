@@ -16,7 +16,7 @@ public final class AnnotationMembers {
 
   /** Returns the literals of the members; a constant is given by its simple name. */
   public static List<String> strings(Annotation annotation, String... members) {
-    return elements(annotation, members).flatMap(AnnotationMembers::string).toList();
+    return elements(annotation, members).flatMap(value -> value.spelling().stream()).toList();
   }
 
   /** Returns the annotations that the members hold. */
@@ -36,13 +36,6 @@ public final class AnnotationMembers {
                 value instanceof Expression.ArrayCreation array
                     ? array.elements().stream()
                     : Stream.of(value));
-  }
-
-  private static Stream<String> string(Expression value) {
-    if (value instanceof Expression.Literal literal) {
-      return Stream.of(literal.text());
-    }
-    return value.lastName().stream();
   }
 
   /** The front end represents a nested annotation as a creation with assignments as arguments. */

@@ -18,6 +18,22 @@ public sealed interface Expression {
     return this instanceof Name name && name.identifier().equals(identifier);
   }
 
+  /** Returns whether it is a lambda or a method reference. */
+  default boolean isFunction() {
+    return this instanceof Lambda || this instanceof MethodReference;
+  }
+
+  /** Returns whether it is {@code a && b} or {@code a || b}. */
+  default boolean isLogical() {
+    return this instanceof Binary both
+        && (both.operator().equals("&&") || both.operator().equals("||"));
+  }
+
+  /** Returns the text of a literal, or else its {@link #lastName}, as that of an enum constant. */
+  default Optional<String> spelling() {
+    return this instanceof Literal literal ? Optional.of(literal.text()) : lastName();
+  }
+
   /** Returns whether it calls a method of this name. */
   default boolean isCallOf(String method) {
     return this instanceof Call call && call.name().equals(method);

@@ -10,6 +10,20 @@ public sealed interface Statement {
   /** Returns where the statement stands. */
   Site site();
 
+  /** Returns whether it is a return, throw, break, continue or yield. */
+  default boolean isJump() {
+    return this instanceof Return
+        || this instanceof Throw
+        || this instanceof Break
+        || this instanceof Continue
+        || this instanceof Yield;
+  }
+
+  /** Returns the local variables that it declares for the statements after it. */
+  default List<Variable> variables() {
+    return List.of();
+  }
+
   /** A block. */
   record Block(Site site, List<Statement> statements) implements Statement {}
 

@@ -106,8 +106,7 @@ final class HttpEndpoints {
             .findFirst()
             .orElse(spring ? List.of("") : List.of());
     Map<String, HttpEndpoint> bySignature = new LinkedHashMap<>();
-    for (MethodSymbol method :
-        type.lineage().stream().flatMap(TypeSymbol::declaredMethods).toList()) {
+    for (MethodSymbol method : type.allMethods().toList()) {
       String name = method.declaration().name();
       String signature =
           name

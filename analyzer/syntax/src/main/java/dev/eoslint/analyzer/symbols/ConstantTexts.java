@@ -3,7 +3,6 @@ package dev.eoslint.analyzer.symbols;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.AnnotationMembers;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -34,7 +33,7 @@ public final class ConstantTexts {
             part.field()
                 .filter(field -> isNamedAsConstant(part, field))
                 .flatMap(FieldSymbol::initializer)
-                .or(() -> returnedBy(part));
+                .or(() -> StepBack.toImmediateResult(part));
         if (constant.isEmpty()) {
           return Optional.empty();
         }
@@ -49,28 +48,6 @@ public final class ConstantTexts {
     return AnnotationMembers.elements(annotation, members)
         .flatMap(value -> of(value, scope).or(value::lastName).stream())
         .toList();
-  }
-
-  /** Returns the {@code x} of {@code topic()}, for {@code private String topic() { return x; }}. */
-  private static Optional<TypedExpression> returnedBy(TypedExpression call) {
-    return call.ownCallees().stream()
-        .filter(
-            method ->
-                call.receiver().isEmpty()
-                    && call.expression().arguments().isEmpty()
-                    && call.in().runsOnly(method))
-        .filter(
-            method ->
-                method
-                    .declaration()
-                    .body()
-                    .filter(
-                        body ->
-                            body.statements().size() == 1
-                                && body.statements().get(0) instanceof Statement.Return)
-                    .isPresent())
-        .flatMap(method -> StepBack.toResults(method).stream())
-        .findFirst();
   }
 
   /** Returns false for the field of an object, which need not keep its initial value. */

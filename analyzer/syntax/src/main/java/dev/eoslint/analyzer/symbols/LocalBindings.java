@@ -188,7 +188,7 @@ final class LocalBindings {
     } else if (code instanceof Expression.Unary not && not.operator().equals("!")) {
       Matches inner = condition(not.operand());
       return new Matches(/* whenTrue= */ inner.whenFalse, /* whenFalse= */ inner.whenTrue);
-    } else if (code instanceof Expression.Binary both && isLogical(both)) {
+    } else if (code instanceof Expression.Binary both && both.isLogical()) {
       Matches left = condition(both.left());
       if (both.right() instanceof Expression.Unsupported) {
         // The front end leaves it open in this way whether the component of a record pattern
@@ -215,7 +215,7 @@ final class LocalBindings {
       names.put(name, local);
       local.ifPresent(known -> known.mentions.add(name));
     } else if (code instanceof Expression.InstanceOf
-        || (code instanceof Expression.Binary both && isLogical(both))) {
+        || (code instanceof Expression.Binary both && both.isLogical())) {
       Matches unused = condition(code);
     } else if (code instanceof Expression.Conditional choice) {
       Matches matches = condition(choice.condition());
@@ -299,10 +299,6 @@ final class LocalBindings {
     return type.methods().stream().anyMatch(each -> each.site().contains(site))
         || type.fields().stream().anyMatch(each -> each.site().contains(site))
         || type.initialisers().stream().anyMatch(each -> each.body().site().contains(site));
-  }
-
-  private static boolean isLogical(Expression.Binary code) {
-    return code.operator().equals("&&") || code.operator().equals("||");
   }
 
   /** Returns whether a statement is seen to end in a jump on every path. */

@@ -1,13 +1,11 @@
 package dev.eoslint.analyzer.symbols;
 
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.JavaFile;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -140,10 +138,10 @@ final class Resolver {
       return Resolution.of(
           localOf(code)
               .<VariableSymbol>map(local -> local)
-              .or(() -> classAround(code).fieldInScope(name.identifier()))
               .or(
                   () ->
-                      importedOwners(name.identifier(), code.in())
+                      classAround(code)
+                          .ownersOf(name.identifier())
                           .flatMap(type -> type.field(name.identifier()).stream())
                           .findFirst()),
           true);
@@ -164,10 +162,7 @@ final class Resolver {
                     known.stream()
                         .filter(type -> type.arrayDepth() == 0)
                         .flatMap(type -> type.symbol().stream()))
-            .orElseGet(
-                () ->
-                    Stream.concat(
-                        enclosing(classAround(code)), importedOwners(call.name(), code.in())));
+            .orElseGet(() -> classAround(code).ownersOf(call.name()));
     boolean complete =
         receiver.map(Resolution::complete).orElse(true) && !INHERITED.contains(call.name());
     for (Iterator<TypeSymbol> next = owners.iterator(); next.hasNext(); ) {
@@ -304,19 +299,5 @@ final class Resolver {
 
   TypeSymbol classAround(TypedExpression code) {
     return scopes.classAround(code.expression().site(), code.in());
-  }
-
-  private static Stream<TypeSymbol> enclosing(TypeSymbol type) {
-    return Stream.concat(Stream.of(type), type.outer().stream().flatMap(Resolver::enclosing));
-  }
-
-  /**
-   * Returns the types of the project from which a static import may bring a member of this name.
-   */
-  private static Stream<TypeSymbol> importedOwners(String member, TypeSymbol in) {
-    return in.file().imports().stream()
-        .filter(each -> each.mayImportMember(member))
-        .sorted(Comparator.comparing(JavaFile.Import::onDemand))
-        .flatMap(each -> in.named(each.memberOwner()).symbol().stream());
   }
 }

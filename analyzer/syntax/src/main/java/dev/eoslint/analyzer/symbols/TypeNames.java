@@ -66,9 +66,7 @@ record TypeNames(JavaProject project) {
   }
 
   private Optional<JavaType> resolveSimple(String name, TypeSymbol from) {
-    Optional<TypeSymbol> scope = Optional.of(from);
-    while (scope.isPresent()) {
-      TypeSymbol type = scope.get();
+    for (TypeSymbol type = from; type != null; type = type.outer().orElse(null)) {
       if (type.declaration().typeParameters().contains(name)) {
         return Optional.empty();
       }
@@ -79,7 +77,6 @@ record TypeNames(JavaProject project) {
       if (member.isPresent()) {
         return member.map(JavaType::of);
       }
-      scope = type.outer();
     }
     return resolveInFile(name, from.file())
         .or(() -> inheritedFromLibrary(name, from))
@@ -109,19 +106,15 @@ record TypeNames(JavaProject project) {
         : from.outer().flatMap(outer -> local(name, outer));
   }
 
-  /** A class also knows the types that its library super types declare, by their simple names. */
+  /** Returns a type that a library super type declares, which a class knows by its simple name. */
   private Optional<JavaType> inheritedFromLibrary(String name, TypeSymbol from) {
-    Optional<TypeSymbol> scope = Optional.of(from);
-    while (scope.isPresent()) {
-      for (JavaType parent : scope.get().superTypes()) {
-        String qualified = parent.name() + "." + name;
-        if (parent.symbol().isEmpty() && project.isKnownLibraryType(qualified)) {
-          return Optional.of(JavaType.library(qualified));
-        }
-      }
-      scope = scope.get().outer();
-    }
-    return Optional.empty();
+    return from.enclosing()
+        .flatMap(type -> type.superTypes().stream())
+        .filter(
+            parent ->
+                project.isKnownLibraryType(parent.name() + "." + name) && parent.symbol().isEmpty())
+        .findFirst()
+        .map(parent -> JavaType.library(parent.name() + "." + name));
   }
 
   private Optional<JavaType> resolveInFile(String written, JavaFile file) {

@@ -13,6 +13,7 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.SourceFile;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
@@ -98,6 +99,34 @@ public final class TypeSymbol {
     return outer;
   }
 
+  /** Returns this type and those around it, innermost first. */
+  public Stream<TypeSymbol> enclosing() {
+    return Stream.concat(Stream.of(this), outer.stream().flatMap(TypeSymbol::enclosing));
+  }
+
+  /**
+   * Returns the types whose member a simple name may mean in here: those around it, and then those
+   * of static imports.
+   */
+  public Stream<TypeSymbol> ownersOf(String member) {
+    return Stream.concat(
+        enclosing(),
+        file.imports().stream()
+            .filter(each -> each.mayImportMember(member))
+            .sorted(Comparator.comparing(JavaFile.Import::onDemand))
+            .flatMap(each -> named(each.memberOwner()).symbol().stream()));
+  }
+
+  /** Returns its file, unless the project's searches leave that out. */
+  public Optional<SourceFile> source() {
+    return project.sources().file(file.path());
+  }
+
+  /** Returns the text of its {@link #source} without comments, or else an empty one. */
+  public String fileText() {
+    return source().map(project::contentOf).orElse("");
+  }
+
   /** Returns whether it is declared in a block or an expression. */
   public boolean isLocal() {
     return outer
@@ -134,6 +163,16 @@ public final class TypeSymbol {
 
   public Stream<MethodSymbol> declaredMethods(Predicate<Method> wanted) {
     return declaration.methods().stream().filter(wanted).map(it -> new MethodSymbol(this, it));
+  }
+
+  /** Returns the methods and constructors of its {@link #lineage}, nearest first. */
+  public Stream<MethodSymbol> allMethods() {
+    return lineage().stream().flatMap(TypeSymbol::declaredMethods);
+  }
+
+  /** Returns its own fields, without inherited ones. */
+  public Stream<FieldSymbol> declaredFields() {
+    return declaration.fields().stream().map(field -> new FieldSymbol(this, field));
   }
 
   /** Returns what it and its ancestors in the sources extend or implement. */

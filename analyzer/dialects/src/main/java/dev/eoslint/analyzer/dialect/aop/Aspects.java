@@ -42,14 +42,10 @@ public record Aspects(JavaProject project, IdleCode idleCode, Catalogue catalogu
 
   public List<Aspect> find() {
     List<Aspect> found = new ArrayList<>();
-    typesMentioning("org.aspectj.lang").forEach(type -> addAdvice(type, found));
-    typesMentioning("AroundInvoke").forEach(type -> addInterceptors(type, found));
-    typesMentioning("org.springframework.aop").forEach(type -> addAdvisor(type, found));
+    project.ownTypesMentioning("org.aspectj.lang").forEach(type -> addAdvice(type, found));
+    project.ownTypesMentioning("AroundInvoke").forEach(type -> addInterceptors(type, found));
+    project.ownTypesMentioning("org.springframework.aop").forEach(type -> addAdvisor(type, found));
     return found;
-  }
-
-  private Stream<TypeSymbol> typesMentioning(String word) {
-    return project.ownTypesMentioning(word);
   }
 
   private void addAdvice(TypeSymbol type, List<Aspect> found) {

@@ -153,8 +153,8 @@ record RetryPolicies(MethodSymbol method) {
         new AroundAdvice.Attempts(
             1 + number(found.elements("maxRetriesString", "maxRetries"), 3),
             delay,
-            classes(found, "includes", "value"),
-            classes(found, "excludes"),
+            found.exceptions("includes", "value"),
+            found.exceptions("excludes"),
             true,
             Watched.CALL_AND_CHAIN);
     return new Policy(found.site(), attempts, List.of(), List.of(), false);
@@ -178,15 +178,15 @@ record RetryPolicies(MethodSymbol method) {
         new AroundAdvice.Attempts(
             number(found.elements("maxAttemptsExpression", "maxAttempts"), 3),
             number(delays, 1000),
-            classes(found, "retryFor", "value", "include"),
-            classes(found, "noRetryFor", "exclude"),
+            found.exceptions("retryFor", "value", "include"),
+            found.exceptions("noRetryFor", "exclude"),
             true,
             Watched.CALL);
     return new Policy(
         found.site(),
         attempts,
         recoverMethods(text(found, "recover")),
-        classes(found, "notRecoverable"),
+        found.exceptions("notRecoverable"),
         false);
   }
 
@@ -272,8 +272,8 @@ record RetryPolicies(MethodSymbol method) {
         new AroundAdvice.Attempts(
             1 + number(found.elements("attempts"), 3),
             1000,
-            classes(found, "includes", "value"),
-            classes(found, "excludes"),
+            found.exceptions("includes", "value"),
+            found.exceptions("excludes"),
             false,
             Watched.CALL_AND_CHAIN);
     return new Policy(found.site(), attempts, List.of(), List.of(), true);
@@ -284,8 +284,8 @@ record RetryPolicies(MethodSymbol method) {
         new AroundAdvice.Attempts(
             1 + number(found.elements("maxRetries"), 3),
             number(found.elements("delay"), 0),
-            classes(found, "retryOn"),
-            classes(found, "abortOn"),
+            found.exceptions("retryOn"),
+            found.exceptions("abortOn"),
             true,
             Watched.CALL_AND_CHAIN);
     return new Policy(found.site(), attempts, List.of(), List.of(), true);
@@ -310,7 +310,7 @@ record RetryPolicies(MethodSymbol method) {
                         : applyOn.stream().map(type -> new Recovery(each, type, -1)))
             .toList();
     return new Policy(
-        found.site(), AroundAdvice.Attempts.ONE, recoveries, classes(found, "skipOn"), true);
+        found.site(), AroundAdvice.Attempts.ONE, recoveries, found.exceptions("skipOn"), true);
   }
 
   /** Returns the classes of the project that an attribute names. */
@@ -355,12 +355,5 @@ record RetryPolicies(MethodSymbol method) {
         .map(Integer::parseInt)
         .findFirst()
         .orElse(otherwise);
-  }
-
-  private static List<String> classes(MergedAnnotation found, String... members) {
-    return found.elements(members).stream()
-        .flatMap(value -> value.className().stream())
-        .map(Exceptions::nameOf)
-        .toList();
   }
 }

@@ -72,8 +72,7 @@ record CommandLineOptions(Configurations configurations)
 
   private Optional<Value> valueOf(Annotation option, TypeSymbol owner) {
     List<String> names =
-        AnnotationValue.of(option, "names", owner).stream()
-            .flatMap(all -> all.elements().stream())
+        AnnotationValue.in(option, owner, "names")
             .flatMap(name -> name.text().stream())
             .filter(name -> name.startsWith("--"))
             .toList();

@@ -189,8 +189,7 @@ record ObjectBinder(Execution at, Site site) {
   private static Stream<String> namesIn(List<Annotation> annotations, TypeSymbol scope) {
     return annotations.stream()
         .filter(annotation -> NAMING.contains(annotation.simpleName()))
-        .flatMap(annotation -> AnnotationValue.of(annotation, "value", scope).stream())
-        .flatMap(value -> value.elements().stream())
+        .flatMap(annotation -> AnnotationValue.in(annotation, scope, "value"))
         .flatMap(value -> value.text().stream());
   }
 }

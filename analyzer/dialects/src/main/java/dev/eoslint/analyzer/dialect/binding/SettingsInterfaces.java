@@ -79,7 +79,6 @@ record SettingsInterfaces(Configurations configurations) implements LibrarySeman
       String name, List<Annotation> annotations, TypeSymbol scope) {
     return annotations.stream()
         .filter(annotation -> annotation.simpleName().equals(name))
-        .flatMap(annotation -> AnnotationValue.of(annotation, "value", scope).stream())
-        .flatMap(value -> value.elements().stream());
+        .flatMap(annotation -> AnnotationValue.in(annotation, scope, "value"));
   }
 }

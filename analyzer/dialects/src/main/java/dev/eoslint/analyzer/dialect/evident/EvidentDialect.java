@@ -126,13 +126,7 @@ public final class EvidentDialect implements Dialect {
       isOwn =
           method ->
               interpreter.enteredMethods().contains(method)
-                  || (!claimed.test(method)
-                      && module
-                          .project()
-                          .sources()
-                          .file(method.owner().file().path())
-                          .filter(own)
-                          .isPresent());
+                  || (!claimed.test(method) && method.owner().source().filter(own).isPresent());
       mayRun = interpreter::mayRun;
       // Code that knows its producer only by an interface of the project is no entry point.
       interpreter.runRemaining(

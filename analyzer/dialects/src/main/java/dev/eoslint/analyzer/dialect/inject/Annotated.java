@@ -41,8 +41,7 @@ public final class Annotated {
   }
 
   private static Stream<Annotation> contained(Annotation container, TypeSymbol in) {
-    return AnnotationValue.of(container, "value", in).stream()
-        .flatMap(value -> value.elements().stream())
+    return AnnotationValue.in(container, in, "value")
         .flatMap(element -> element.annotation().stream());
   }
 

@@ -11,6 +11,7 @@ import dev.eoslint.analyzer.symbols.ConstantTexts;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The value of an annotation attribute.
@@ -61,5 +62,13 @@ public record AnnotationValue(Expression expression, TypeSymbol scope) {
     return expression instanceof Expression.ClassLiteral literal
         ? Optional.of(scope.resolve(literal.type()).name())
         : Optional.empty();
+  }
+
+  /** Returns the values of some members, with each element of an array by itself. */
+  public static Stream<AnnotationValue> in(
+      Annotation annotation, TypeSymbol scope, String... members) {
+    return Stream.of(members)
+        .flatMap(member -> of(annotation, member, scope).stream())
+        .flatMap(value -> value.elements().stream());
   }
 }

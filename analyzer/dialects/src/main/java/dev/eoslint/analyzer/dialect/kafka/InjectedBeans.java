@@ -120,11 +120,7 @@ final class InjectedBeans {
   private static Stream<String> names(List<Annotation> annotations, TypeSymbol scope) {
     return annotations.stream()
         .filter(annotation -> NAMING.contains(annotation.simpleName()))
-        .flatMap(
-            annotation ->
-                Stream.of("value", "name")
-                    .flatMap(member -> AnnotationValue.of(annotation, member, scope).stream()))
-        .flatMap(value -> value.elements().stream())
+        .flatMap(annotation -> AnnotationValue.in(annotation, scope, "value", "name"))
         .flatMap(value -> value.text().stream());
   }
 

@@ -38,11 +38,6 @@ public record Triggers(
         .toList();
   }
 
-  /** Returns the words of both. */
-  public Triggers and(Triggers other) {
-    return union(List.of(this, other));
-  }
-
   /** Returns the words of all, in their order. */
   public static Triggers union(List<Triggers> all) {
     return new Triggers(

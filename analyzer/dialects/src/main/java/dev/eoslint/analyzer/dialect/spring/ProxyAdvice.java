@@ -9,7 +9,6 @@ import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotations;
 import dev.eoslint.analyzer.dialect.spring.delivery.ProxyAnnotations;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.facts.Adviser;
-import dev.eoslint.analyzer.knowledge.library.Exceptions;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,7 +80,7 @@ record ProxyAdvice(KafkaManagers managers, Databases databases, Transactionals t
       return Optional.empty();
     }
     List<String> rollbackFor =
-        new ArrayList<>(classes(annotation, "rollbackFor", "rollbackOn", "rollbackForClassName"));
+        new ArrayList<>(annotation.exceptions("rollbackFor", "rollbackOn", "rollbackForClassName"));
     if (transactionals.rollBackOnAllExceptions()) {
       rollbackFor.add("Exception");
     }
@@ -101,13 +100,6 @@ record ProxyAdvice(KafkaManagers managers, Databases databases, Transactionals t
                 ? ""
                 : databases.ofManager(ProxyAnnotations.managerName(annotation)),
             rollbackFor,
-            classes(annotation, "noRollbackFor", "dontRollbackOn", "noRollbackForClassName")));
-  }
-
-  private static List<String> classes(MergedAnnotation annotation, String... members) {
-    return annotation.elements(members).stream()
-        .flatMap(value -> value.className().or(value::text).stream())
-        .map(Exceptions::nameOf)
-        .toList();
+            annotation.exceptions("noRollbackFor", "dontRollbackOn", "noRollbackForClassName")));
   }
 }

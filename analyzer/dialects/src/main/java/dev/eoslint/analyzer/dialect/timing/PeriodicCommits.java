@@ -1,8 +1,8 @@
 package dev.eoslint.analyzer.dialect.timing;
 
+import dev.eoslint.analyzer.dialect.kafka.transaction.ProtocolRecord;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
-import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.CallObserver;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.facts.ClientFact;
@@ -91,7 +91,7 @@ final class PeriodicCommits implements CallObserver {
       // A count is not reached when few records come, and a plain commit is that of the shutdown.
       boolean rare =
           frame.conditions().stream().anyMatch(call.engine()::isCount)
-              || (frame.loops().isEmpty() && !isBegunHere(call));
+              || (frame.loops().isEmpty() && !ProtocolRecord.followsBegin(call));
       if (!rare) {
         committedOtherwise.add(producer.creation());
       }
@@ -102,14 +102,6 @@ final class PeriodicCommits implements CallObserver {
           (one, other) ->
               other.period().milliseconds() < one.period().milliseconds() ? other : one);
     }
-  }
-
-  private static boolean isBegunHere(Invocation commit) {
-    return Syntax.methodAround(commit.site(), commit.frame()).stream()
-        .flatMap(method -> method.find(Expression.Call.class))
-        .anyMatch(
-            call ->
-                call.name().equals("beginTransaction") && call.site().compareTo(commit.site()) < 0);
   }
 
   private Optional<Period> periodAround(Invocation call) {

@@ -37,8 +37,7 @@ public record AnonymousClasses(JavaProject project) {
   }
 
   private static boolean creates(String text, TypeSymbol type) {
-    return Stream.iterate(type, each -> each != null, each -> each.outer().orElse(null))
-        .anyMatch(each -> text.contains("new " + each.declaration().name()));
+    return type.enclosing().anyMatch(each -> text.contains("new " + each.declaration().name()));
   }
 
   /** A type comes before those inside it, so the last one around a class is its outer type. */

@@ -142,7 +142,7 @@ public final class ClientCallers {
     Predicate<SourceFile> namesOne =
         sources.perhapsContaining(types.stream().map(TypeSymbol::displayName).toList());
     for (Member user : usersOf(Mentions.ANY_TYPE, member)) {
-      if (sources.file(user.owner().file().path()).filter(namesOne).isPresent()) {
+      if (user.owner().source().filter(namesOne).isPresent()) {
         lead(user);
       }
     }

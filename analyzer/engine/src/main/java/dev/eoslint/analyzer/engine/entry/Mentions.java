@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.engine.entry;
 
+import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.JavaFile;
 import dev.eoslint.analyzer.ir.Method;
@@ -55,7 +56,7 @@ final class Mentions {
     Mentions mentions = new Mentions(method.owner());
     Method declaration = method.declaration();
     declaration.annotations().forEach(each -> mentions.words.add(each.simpleName()));
-    declaration.parameters().forEach(mentions::declare);
+    declaration.parameters().forEach(each -> mentions.type(each.type()));
     mentions.type(declaration.returnType());
     declaration.body().ifPresent(mentions.walk::visit);
     return mentions;
@@ -72,33 +73,19 @@ final class Mentions {
   /** Returns what the functions mention that a constructor assigns to fields, by field. */
   static Map<String, Mentions> inAssignedFunctions(MethodSymbol constructor) {
     Map<String, Mentions> byField = new LinkedHashMap<>();
-    TreeWalk assignments =
-        new TreeWalk(
-            expression -> {
-              if (expression instanceof Expression.Assignment assignment) {
-                constructor
-                    .part(assignment.target())
-                    .ownField()
-                    .map(field -> field.declaration().name())
-                    .ifPresent(
-                        name ->
-                            byField
-                                .computeIfAbsent(name, first -> new Mentions(constructor.owner()))
-                                .functionsIn(assignment.value()));
-              }
-            });
-    constructor.declaration().body().ifPresent(assignments::visit);
+    for (Expression.Assignment set : constructor.find(Expression.Assignment.class).toList()) {
+      constructor
+          .part(set.target())
+          .ownField()
+          .map(field -> field.declaration().name())
+          .map(name -> byField.computeIfAbsent(name, first -> new Mentions(constructor.owner())))
+          .ifPresent(mentions -> mentions.functionsIn(set.value()));
+    }
     return byField;
   }
 
   private void functionsIn(Expression value) {
-    new TreeWalk(
-            part -> {
-              if (part instanceof Expression.Lambda || part instanceof Expression.MethodReference) {
-                walk.visit(part);
-              }
-            })
-        .visit(value);
+    Syntax.partsOf(value).stream().filter(Expression::isFunction).forEach(walk::visit);
   }
 
   /** Returns what the initialiser blocks of a type mention. */
@@ -120,9 +107,9 @@ final class Mentions {
 
   private void statement(Statement statement) {
     if (statement instanceof Statement.LocalVariables declared) {
-      declared.variables().forEach(this::declare);
+      declared.variables().forEach(each -> type(each.type()));
     } else if (statement instanceof Statement.Loop loop) {
-      loop.element().ifPresent(this::declare);
+      loop.element().ifPresent(each -> type(each.type()));
     } else if (statement instanceof Statement.ConstructorCall) {
       ownMember(Method.CONSTRUCTOR);
     }
@@ -160,11 +147,6 @@ final class Mentions {
     }
   }
 
-  private void declare(Variable variable) {
-
-    type(variable.type());
-  }
-
   private void type(TypeName type) {
     words.add(type.simpleName());
     owner
@@ -181,11 +163,7 @@ final class Mentions {
         callees.add(new Callee(declared.memberOwner(), name));
       }
     }
-    for (Optional<TypeSymbol> type = Optional.of(owner);
-        type.isPresent();
-        type = type.get().outer()) {
-      callees.add(new Callee(type.get().qualifiedName(), name));
-    }
+    owner.enclosing().forEach(type -> callees.add(new Callee(type.qualifiedName(), name)));
   }
 
   private void member(Expression scope, String name) {

@@ -71,7 +71,7 @@ record CaseLabels(
                     label ->
                         (selector instanceof AbstractValue.Scalar
                                 ? Operators.sameValue(selector, interpreter.evaluate(label, at))
-                                : Optional.of(text.equals(text(label))))
+                                : Optional.of(text.equals(label.spelling().orElse(""))))
                             .ifPresent(same -> matches.put(label.site(), same))));
     return new CaseLabels(choice.cases(), matches, selecting);
   }
@@ -141,7 +141,7 @@ record CaseLabels(
 
   private static Set<String> named(Expression.Case of) {
     Set<String> names = new LinkedHashSet<>();
-    of.labels().forEach(label -> names.add(text(label)));
+    of.labels().forEach(label -> names.add(label.spelling().orElse("")));
     return names;
   }
 
@@ -160,11 +160,5 @@ record CaseLabels(
 
   private boolean isSelected(Expression.Case candidate) {
     return candidate.labels().stream().anyMatch(label -> matches.getOrDefault(label.site(), false));
-  }
-
-  private static String text(Expression label) {
-    return label instanceof Expression.Literal literal
-        ? literal.text()
-        : label.lastName().orElse("");
   }
 }

@@ -34,26 +34,11 @@ final class CollectionInitialisers {
   }
 
   private static boolean isVisibleAround(TypeSymbol type, String method) {
-    return type.outer()
-        .map(outer -> has(outer, method) || isVisibleAround(outer, method))
-        .orElseGet(() -> isImported(method, type));
-  }
-
-  private static boolean isImported(String method, TypeSymbol type) {
     return type.file().imports().stream()
-        .filter(each -> each.mayImportMember(method))
-        .anyMatch(
-            each ->
-                !each.onDemand()
-                    || type.named(each.memberOwner())
-                        .symbol()
-                        .filter(it -> has(it, method))
-                        .isPresent());
-  }
-
-  private static boolean has(TypeSymbol type, String method) {
-    return type.lineage().stream()
-        .flatMap(each -> each.declaration().methods().stream())
-        .anyMatch(each -> each.name().equals(method));
+            .anyMatch(each -> each.mayImportMember(method) && !each.onDemand())
+        || type.ownersOf(method)
+            .skip(1)
+            .flatMap(TypeSymbol::allMethods)
+            .anyMatch(each -> each.declaration().name().equals(method));
   }
 }

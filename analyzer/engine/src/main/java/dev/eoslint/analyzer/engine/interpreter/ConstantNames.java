@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.engine.interpreter;
 
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.JavaFile;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import dev.eoslint.analyzer.symbols.TypedExpression;
@@ -37,23 +36,10 @@ final class ConstantNames {
     return expression
         .simpleName()
         .filter(any -> code.variable().isEmpty())
-        .flatMap(name -> around(name, in).or(() -> imported(name, in)));
+        .flatMap(name -> in.ownersOf(name).flatMap(type -> of(type, name).stream()).findFirst());
   }
 
   private static Optional<Constant> of(TypeSymbol type, String name) {
     return type.hasEnumConstant(name) ? Optional.of(new Constant(type, name)) : Optional.empty();
-  }
-
-  private static Optional<Constant> around(String name, TypeSymbol in) {
-    return of(in, name).or(() -> in.outer().flatMap(outer -> around(name, outer)));
-  }
-
-  private static Optional<Constant> imported(String name, TypeSymbol in) {
-    return in.file().imports().stream()
-        .filter(each -> each.mayImportMember(name))
-        .map(JavaFile.Import::memberOwner)
-        .flatMap(owner -> in.project().type(owner, in.file()).stream())
-        .flatMap(type -> of(type, name).stream())
-        .findFirst();
   }
 }

@@ -93,9 +93,4 @@ record EnclosingInstances(Interpreter interpreter) {
         .filter(instance -> instance.type().lineage().contains(type))
         .isPresent();
   }
-
-  /** Returns a local variable that the anonymous or local class of {@code this} captured. */
-  static Optional<AbstractValue> captured(String name, ExecutionContext at) {
-    return new Enclosing(at.frame().type(), at.frame().self()).captured(name, at.state());
-  }
 }

@@ -9,7 +9,6 @@ import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.Listing;
 import dev.eoslint.analyzer.engine.state.Sequences;
 import dev.eoslint.analyzer.engine.state.State;
-import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -89,11 +88,7 @@ record EnumConstants(Interpreter interpreter) {
             .anyMatch(
                 constant ->
                     bodyOf(type, constant.name()).isPresent()
-                        || constant.arguments().stream()
-                            .anyMatch(
-                                each ->
-                                    each instanceof Expression.Lambda
-                                        || each instanceof Expression.MethodReference))
+                        || constant.arguments().stream().anyMatch(each -> each.isFunction()))
         ? all.stream().map(TypeDeclaration.EnumConstant::name).toList()
         : List.of();
   }

@@ -6,7 +6,6 @@ import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
-import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -84,13 +83,7 @@ final class ExactRuns {
   private boolean mayUseClient(HeapObject object) {
     return object instanceof HeapObject.Closure
         || (object instanceof Instance instance
-            && instance.type().lineage().stream()
-                .anyMatch(
-                    type ->
-                        type.declaration().methods().stream()
-                            .anyMatch(
-                                method ->
-                                    relevance.leadsToClient(new MethodSymbol(type, method)))));
+            && instance.type().allMethods().anyMatch(relevance::leadsToClient));
   }
 
   /** Says that a method of a library is about to be called. */

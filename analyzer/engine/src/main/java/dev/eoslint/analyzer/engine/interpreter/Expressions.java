@@ -38,8 +38,7 @@ record Expressions(Interpreter interpreter) {
       return interpreter.calls().call(call, at);
     } else if (expression instanceof Expression.Creation creation) {
       return new Creations(interpreter).evaluate(creation, at);
-    } else if (expression instanceof Expression.Lambda
-        || expression instanceof Expression.MethodReference) {
+    } else if (expression.isFunction()) {
       return interpreter.closures().create(expression, at);
     } else if (expression instanceof Expression.Assignment assignment) {
       return interpreter.assignments().assign(assignment, at);
@@ -110,7 +109,7 @@ record Expressions(Interpreter interpreter) {
   }
 
   private AbstractValue binary(Expression.Binary binary, ExecutionContext at) {
-    if (binary.operator().equals("&&") || binary.operator().equals("||")) {
+    if (binary.isLogical()) {
       return shortCircuit(binary, at);
     } else if (binary.operator().equals("+")) {
       return sum(binary, at);

@@ -187,10 +187,7 @@ record MutableFields(
               .map(
                   written ->
                       written
-                          .filter(
-                              code ->
-                                  code instanceof Expression.Lambda
-                                      || code instanceof Expression.MethodReference)
+                          .filter(code -> code.isFunction())
                           .<AbstractValue>map(
                               code ->
                                   state.reference(
@@ -295,13 +292,7 @@ record MutableFields(
 
   /** Methods are matched by their names, so a class of plain data could seem to lead to one. */
   private boolean leadsToClient(TypeSymbol type) {
-    return !isPlainData(type)
-        && type.lineage().stream()
-            .anyMatch(
-                each ->
-                    each.declaration().methods().stream()
-                        .anyMatch(
-                            method -> relevance.leadsToClient(new MethodSymbol(each, method))));
+    return !isPlainData(type) && type.allMethods().anyMatch(relevance::leadsToClient);
   }
 
   private void forget(FieldSymbol field, AbstractValue value, AbstractValue self, State state) {

@@ -64,13 +64,7 @@ final class PassedSettings {
     if (!Relevance.isSettings(declared.type())
         || !declared.annotations().isEmpty()
         || depth == DEEPEST
-        || field
-            .owner()
-            .project()
-            .sources()
-            .file(field.owner().file().path())
-            .filter(file -> file.matters() && !file.isInLibrary())
-            .isEmpty()
+        || field.owner().source().filter(file -> file.matters() && !file.isInLibrary()).isEmpty()
         || interpreter.laterChanges().writes().isLazy(field)
         || state
             .object(self, HeapObject.Instance.class)

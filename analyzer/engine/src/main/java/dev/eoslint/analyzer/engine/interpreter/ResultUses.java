@@ -234,8 +234,7 @@ final class ResultUses {
   private void condition(Expression condition) {
     if (condition instanceof Expression.Unary unary && unary.operator().equals("!")) {
       condition(unary.operand());
-    } else if (condition instanceof Expression.Binary binary
-        && (binary.operator().equals("&&") || binary.operator().equals("||"))) {
+    } else if (condition instanceof Expression.Binary binary && binary.isLogical()) {
       condition(binary.left());
       condition(binary.right());
     } else if (condition instanceof Expression.Name name) {

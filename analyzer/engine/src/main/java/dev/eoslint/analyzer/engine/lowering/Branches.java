@@ -21,7 +21,7 @@ record Branches(Session session) {
   Op condition(Expression written, Scope scope) {
     if (written instanceof Expression.Unary not && not.operator().equals("!")) {
       return new Op.Operator(not.site(), "!", condition(not.operand(), scope), Op.NOTHING);
-    } else if (written instanceof Expression.Binary binary && isLogical(binary)) {
+    } else if (written instanceof Expression.Binary binary && binary.isLogical()) {
       return new Op.Operator(
           binary.site(),
           binary.operator(),
@@ -29,10 +29,6 @@ record Branches(Session session) {
           operand(binary.right(), scope));
     }
     return session.expressions.lower(written, scope);
-  }
-
-  private static boolean isLogical(Expression.Binary binary) {
-    return binary.operator().equals("&&") || binary.operator().equals("||");
   }
 
   /** Variables stay: the checker runs more rounds than the interpreter, and they may change. */

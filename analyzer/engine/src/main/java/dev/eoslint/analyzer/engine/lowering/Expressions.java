@@ -68,8 +68,7 @@ record Expressions(Session session) {
       return session.calls.lower(call, scope);
     } else if (expression instanceof Expression.Creation creation) {
       return session.constructors.creation(creation, scope);
-    } else if (expression instanceof Expression.Lambda
-        || expression instanceof Expression.MethodReference) {
+    } else if (expression.isFunction()) {
       return new Op.Function(session.routines.written(expression, scope));
     } else if (expression instanceof Expression.Assignment assignment) {
       String operator = assignment.operator();

@@ -4,10 +4,10 @@ import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
-import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -35,46 +35,40 @@ final class FieldUses {
   record Use(
       Site site, String action, Optional<Expression> value, Site member, boolean constructs) {}
 
-  private final String name;
+  private final FieldSymbol field;
   private final List<Use> uses = new ArrayList<>();
 
-  private FieldUses(String name) {
-    this.name = name;
+  private FieldUses(FieldSymbol field) {
+    this.field = field;
   }
 
   static List<Use> of(FieldSymbol field) {
-    FieldUses search = new FieldUses(field.declaration().name());
-    TypeSymbol outermost = field.owner();
-    while (outermost.outer().isPresent()) {
-      outermost = outermost.outer().get();
-    }
-    search.inType(outermost.declaration());
+    FieldUses search = new FieldUses(field);
+    TypeSymbol outermost = field.owner().enclosing().reduce((inner, outer) -> outer).orElseThrow();
+    search.inType(outermost);
     if (field.declaration().modifiers().contains("protected")) {
-      Site seen = outermost.declaration().site();
-      field
-          .owner()
+      outermost
           .project()
           .subtypesOf(field.owner())
-          .map(TypeSymbol::declaration)
-          .filter(heir -> !seen.contains(heir.site()))
+          .filter(heir -> !outermost.declaration().site().contains(heir.declaration().site()))
           .forEach(search::inType);
     }
     return search.uses;
   }
 
-  private void inType(TypeDeclaration type) {
-    for (Method method : type.methods()) {
+  private void inType(TypeSymbol type) {
+    for (Method method : type.declaration().methods()) {
       // Generated accessors exist whether or not anything calls them.
-      if (method.mayMention(name) && (method.isConstructor() || !method.isGenerated())) {
-        boolean hidden = method.parameters().stream().anyMatch(each -> each.name().equals(name));
-        method.body().ifPresent(body -> inBody(body, method.isConstructor(), hidden));
+      if (method.mayMention(field.declaration().name())
+          && (method.isConstructor() || !method.isGenerated())) {
+        method.body().ifPresent(body -> inBody(body, method.isConstructor(), type));
       }
     }
-    type.initialisers().forEach(block -> inBody(block.body(), true, false));
-    type.memberTypes().forEach(this::inType);
+    type.declaration().initialisers().forEach(block -> inBody(block.body(), true, type));
+    type.declaration().memberTypes().forEach(member -> inType(type.inner(member)));
   }
 
-  private void inBody(Statement.Block body, boolean constructs, boolean hidden) {
+  private void inBody(Statement.Block body, boolean constructs, TypeSymbol in) {
     List<Site> callbacks = new ArrayList<>();
     Set<Site> explained = new HashSet<>();
     Consumer<Expression> visitor =
@@ -85,8 +79,8 @@ final class FieldUses {
           } else if (expression instanceof Expression.Creation creation) {
             creation.body().ifPresent(type -> callbacks.add(type.site()));
           }
-          Expression subject = subject(expression);
-          if (isField(subject, hidden) && explained.add(subject.site())) {
+          Expression subject = subject(new TypedExpression(expression, in));
+          if (new TypedExpression(subject, in).mayName(field) && explained.add(subject.site())) {
             Optional<Expression> value =
                 expression instanceof Expression.Assignment store && store.operator().equals("=")
                     ? Optional.of(store.value())
@@ -99,30 +93,11 @@ final class FieldUses {
     new TreeWalk(visitor).visit(body);
   }
 
-  private static Expression subject(Expression expression) {
-    if (expression instanceof Expression.Assignment assignment) {
-      return assignment.target();
-    } else if (expression instanceof Expression.Call call) {
-      return call.scope().orElse(call);
-    } else if (expression instanceof Expression.MethodReference reference) {
-      return reference.scope();
-    }
-    return expression instanceof Expression.Unary unary ? unary.operand() : expression;
+  private static Expression subject(TypedExpression code) {
+    return code.assigned().or(code::receiver).orElse(code).expression();
   }
 
   private static String action(Expression expression) {
-    if (expression instanceof Expression.Call call) {
-      return call.name();
-    } else if (expression instanceof Expression.MethodReference reference) {
-      return reference.name();
-    }
-    boolean steps = expression instanceof Expression.Unary unary && unary.operator().length() == 2;
-    return steps || expression instanceof Expression.Assignment ? ASSIGNS : READS;
-  }
-
-  private boolean isField(Expression expression, boolean hidden) {
-    return expression instanceof Expression.Name simple
-        ? !hidden && simple.identifier().equals(name)
-        : expression instanceof Expression.Select select && select.name().equals(name);
+    return expression.methodName().orElse(expression.assigned().isPresent() ? ASSIGNS : READS);
   }
 }

@@ -6,7 +6,6 @@ import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,10 +62,6 @@ record Scope(
 
   /** Returns the type whose code this is, and those around it. */
   List<TypeSymbol> enclosing() {
-    List<TypeSymbol> found = new ArrayList<>();
-    for (TypeSymbol next = type; next != null; next = next.outer().orElse(null)) {
-      found.add(next);
-    }
-    return found;
+    return type.enclosing().toList();
   }
 }

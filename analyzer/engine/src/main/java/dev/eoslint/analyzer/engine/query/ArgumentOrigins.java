@@ -114,20 +114,9 @@ public record ArgumentOrigins(Frame frame) {
     return Stream.concat(valuesOf(code), argumentFor(code).stream());
   }
 
-  /** Returns the variable of {@code supplier.get()}. */
+  /** Returns the local variable of {@code supplier.get()}. */
   private static Optional<TypedExpression> supplierOf(TypedExpression code) {
-    return code.expression() instanceof Expression.Call get
-            && get.name().equals("get")
-            && get.arguments().isEmpty()
-        ? get.scope()
-            .map(code::part)
-            .filter(
-                holder ->
-                    holder
-                        .local()
-                        .filter(it -> it.declaration().type().simpleName().equals("Supplier"))
-                        .isPresent())
-        : Optional.empty();
+    return Indirections.declaredSupplierOf(code).filter(holder -> holder.local().isPresent());
   }
 
   /** The lambda may stand in a wrapper, as in {@code memoize(() -> id)}. */
@@ -176,19 +165,19 @@ public record ArgumentOrigins(Frame frame) {
   }
 
   private static <T extends Expression> Stream<T> before(TypedExpression code, Class<T> form) {
-    return Syntax.declaredAround(code.expression().site(), code.in()).stream()
+    return code.method().stream()
         .flatMap(method -> method.find(form))
-        .filter(each -> each.site().compareTo(code.expression().site()) < 0);
+        .filter(each -> precedes(code.part(each), code));
   }
 
   /** Returns what the running caller has passed for the parameter that {@code code} names. */
   Optional<TypedExpression> argumentFor(TypedExpression code) {
-    return code.local()
-        .flatMap(
-            parameter ->
-                callsOf(parameter)
-                    .flatMap(call -> StepBack.toArgument(parameter, call).stream())
-                    .reduce((outer, inner) -> inner));
+    return code.local().stream().flatMap(this::argumentsFor).reduce((outer, inner) -> inner);
+  }
+
+  /** Returns what each running caller has passed for a parameter, outermost first. */
+  Stream<TypedExpression> argumentsFor(LocalSymbol parameter) {
+    return callsOf(parameter).flatMap(call -> StepBack.toArgument(parameter, call).stream());
   }
 
   /** Returns whether the running caller has passed nothing for a varargs parameter. */

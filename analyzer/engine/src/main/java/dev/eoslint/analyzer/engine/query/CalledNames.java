@@ -56,11 +56,8 @@ public final class CalledNames {
   private static TreeWalk walk(Set<String> names) {
     return new TreeWalk(
         expression -> {
-          if (expression instanceof Expression.Call call) {
-            names.add(call.name());
-          } else if (expression instanceof Expression.MethodReference reference) {
-            names.add(reference.name());
-          } else if (expression instanceof Expression.Creation creation) {
+          expression.methodName().ifPresent(names::add);
+          if (expression instanceof Expression.Creation creation) {
             names.add(ofCreation(creation.type().simpleName()));
           }
         });

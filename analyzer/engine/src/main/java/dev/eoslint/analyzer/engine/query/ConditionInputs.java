@@ -9,7 +9,6 @@ import dev.eoslint.analyzer.ir.TreeParts;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
-import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.LocalSymbol;
@@ -136,9 +135,10 @@ public final class ConditionInputs {
               && !isFilled(local, method.get());
       assignments.forEach(assignment -> visitValue(assignment.expression(), in));
       local.initialiser().ifPresent(value -> visitValue(value, in));
-      if (symbol.index() >= 0) {
-        visitArgument(method.get(), symbol.index());
-      }
+      // The parameters of an entry point come from outside.
+      new ArgumentOrigins(frame)
+          .argumentsFor(symbol)
+          .forEach(it -> visitValue(it.expression(), it.in()));
     }
   }
 
@@ -161,21 +161,6 @@ public final class ConditionInputs {
     return TreeWalk.find(Statement.Try.class, method)
         .flatMap(attempt -> attempt.handlers().stream())
         .anyMatch(handler -> handler.site().equals(local.site()));
-  }
-
-  /** The parameters of an entry point come from outside. */
-  private void visitArgument(MethodSymbol callee, int index) {
-    for (CallStep step : frame.path()) {
-      Syntax.methodAround(step.site(), frame)
-          .ifPresent(
-              caller ->
-                  caller
-                      .find(Expression.Call.class)
-                      .filter(call -> call.site().equals(step.site()))
-                      .filter(call -> caller.part(call).mayCall(callee))
-                      .flatMap(call -> call.arguments().stream().skip(index).limit(1))
-                      .forEach(argument -> visitValue(argument, caller.owner())));
-    }
   }
 
   /** An abstract or inherited method can read anything. */

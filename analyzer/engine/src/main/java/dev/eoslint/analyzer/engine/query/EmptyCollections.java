@@ -92,7 +92,7 @@ public record EmptyCollections(Frame frame) {
     if (isEmptyFactory(call, code.in())) {
       return Optional.of(Kind.IMMUTABLE);
     } else if (call.scope().isEmpty()) {
-      return resultOf(code).flatMap(result -> kindOf(result, steps + 1));
+      return StepBack.toImmediateResult(code).flatMap(result -> kindOf(result, steps + 1));
     }
     TypedExpression receiver = code.part(call.scope().get());
     return keepsEmpty(call.name()) || collectsElements(call)
@@ -100,25 +100,6 @@ public record EmptyCollections(Frame frame) {
         : componentOf(receiver, code, steps)
             .flatMap(given -> kindOf(given, steps + 1))
             .filter(Kind.IMMUTABLE::equals);
-  }
-
-  /** Returns what a helper without parameters returns at once. */
-  private static Optional<TypedExpression> resultOf(TypedExpression call) {
-    return call.ownCallees().stream()
-        .filter(helper -> call.expression().arguments().isEmpty() && call.in().runsOnly(helper))
-        .findFirst()
-        .flatMap(
-            helper ->
-                helper
-                    .declaration()
-                    .body()
-                    .flatMap(body -> body.statements().stream().findFirst())
-                    .flatMap(
-                        first ->
-                            first instanceof Statement.Return exit
-                                ? exit.value()
-                                : Optional.empty())
-                    .map(helper::part));
   }
 
   /** Returns what a running method has passed for a component of the record that it has made. */

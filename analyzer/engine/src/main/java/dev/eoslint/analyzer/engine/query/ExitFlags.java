@@ -89,11 +89,7 @@ public final class ExitFlags {
 
   private static List<Variable> variablesOf(Statement.Block block) {
     return block.statements().stream()
-        .flatMap(
-            statement ->
-                statement instanceof Statement.LocalVariables locals
-                    ? locals.variables().stream()
-                    : Stream.empty())
+        .flatMap(statement -> statement.variables().stream())
         .toList();
   }
 

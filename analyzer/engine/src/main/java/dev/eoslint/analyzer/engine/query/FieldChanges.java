@@ -148,10 +148,7 @@ public final class FieldChanges {
 
   /** Returns the instance fields that {@code type} itself declares. */
   public static List<FieldSymbol> instanceFields(TypeSymbol type) {
-    return type.declaration().fields().stream()
-        .filter(field -> !field.isStatic())
-        .map(field -> new FieldSymbol(type, field))
-        .toList();
+    return type.declaredFields().filter(field -> !field.declaration().isStatic()).toList();
   }
 
   /** Returns whether a container calls {@code method} when it has constructed the object. */

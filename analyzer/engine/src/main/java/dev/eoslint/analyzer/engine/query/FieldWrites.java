@@ -216,13 +216,7 @@ public final class FieldWrites {
   /** Returns the expressions outside of construction that use a member of {@code owner}. */
   private Stream<Use> find(
       TypeSymbol owner, String member, Set<String> modifiers, Predicate<TypedExpression> isUse) {
-    List<TypeSymbol> inFile =
-        owner
-            .project()
-            .sources()
-            .file(owner.file().path())
-            .map(owner.project()::typesIn)
-            .orElse(List.of(owner));
+    List<TypeSymbol> inFile = owner.source().map(owner.project()::typesIn).orElse(List.of(owner));
     Stream<MethodSymbol> near =
         inFile.stream().flatMap(type -> type.declaredMethods(method -> method.mayMention(member)));
     Stream<MethodSymbol> far =

@@ -42,16 +42,17 @@ public final class Indirections {
 
   /** Returns the variable that is read by its name, or as {@code supplier.get()}. */
   private static Optional<TypedExpression> variableOf(TypedExpression code) {
-    return Optional.of(
-            supplierOf(code)
-                .filter(
-                    supplier ->
-                        supplier
-                            .variable()
-                            .filter(it -> it.declaration().type().simpleName().equals("Supplier"))
-                            .isPresent())
-                .orElse(code))
+    return Optional.of(declaredSupplierOf(code).orElse(code))
         .filter(name -> name.expression().variableName().isPresent());
+  }
+
+  /** Returns the variable of {@code supplier.get()}, if it is declared as a supplier. */
+  static Optional<TypedExpression> declaredSupplierOf(TypedExpression code) {
+    return supplierOf(code)
+        .filter(
+            name ->
+                name.variable().stream()
+                    .anyMatch(it -> it.declaration().type().simpleName().equals("Supplier")));
   }
 
   /**

@@ -76,11 +76,7 @@ public final class PollLoops {
     List<Site> calledHere = calledInPlace(code);
     List<Site> tasks =
         TreeWalk.find(Expression.class, code)
-            .filter(
-                it ->
-                    it instanceof Expression.Lambda
-                        || it instanceof Expression.MethodReference
-                        || it instanceof Expression.Creation)
+            .filter(it -> it.isFunction() || it instanceof Expression.Creation)
             .map(Expression::site)
             .filter(task -> !calledHere.contains(task))
             .toList();

@@ -107,13 +107,9 @@ public final class Regions {
   }
 
   private static boolean leaves(Statement branch) {
-    if (branch instanceof Statement.Block block) {
-      return block.statements().stream().anyMatch(Regions::leaves);
-    }
-    return branch instanceof Statement.Return
-        || branch instanceof Statement.Throw
-        || branch instanceof Statement.Break
-        || branch instanceof Statement.Continue;
+    return branch instanceof Statement.Block block
+        ? block.statements().stream().anyMatch(Regions::leaves)
+        : branch.isJump() && !(branch instanceof Statement.Yield);
   }
 
   private List<Statement> statementsAfter(Start start) {

@@ -89,8 +89,7 @@ final class SharedState {
   }
 
   private static Stream<FieldSymbol> fieldsOf(TypeSymbol type) {
-    return type.lineage().stream()
-        .flatMap(each -> each.declaration().fields().stream().map(it -> new FieldSymbol(each, it)));
+    return type.lineage().stream().flatMap(TypeSymbol::declaredFields);
   }
 
   /** A container sets an injected field once. */

@@ -186,13 +186,9 @@ public final class Syntax {
         .filter(each -> each.site().equals(site))
         .flatMap(
             each ->
-                each instanceof Expression.Call call
-                    ? call.scope().stream()
-                    : each instanceof Expression.MethodReference reference
-                        ? Stream.of(reference.scope())
-                        : each instanceof Expression.ArrayAccess element
-                            ? Stream.of(element.array())
-                            : Stream.empty())
+                each instanceof Expression.ArrayAccess element
+                    ? Stream.of(element.array())
+                    : typed(each, frame).receiver().map(TypedExpression::expression).stream())
         .findFirst();
   }
 

@@ -116,12 +116,9 @@ final class TimeThresholds {
   }
 
   private static Optional<String> text(Expression expression) {
-    if (expression instanceof Expression.Literal literal) {
-      return Optional.of(literal.text());
-    } else if (expression instanceof Expression.Name name) {
-      return Optional.of(name.identifier());
-    }
-    return Optional.empty();
+    return expression instanceof Expression.Literal literal
+        ? Optional.of(literal.text())
+        : expression.simpleName();
   }
 
   /** {@code started + WINDOW}, {@code started.plus(WINDOW)}, {@code started.plusSeconds(90)}. */

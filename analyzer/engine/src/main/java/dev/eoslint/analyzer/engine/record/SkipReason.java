@@ -55,14 +55,10 @@ public record SkipReason(Site site, String text, List<Value> values) {
         values);
   }
 
-  static boolean isLogical(Expression.Binary binary) {
-    return binary.operator().equals("&&") || binary.operator().equals("||");
-  }
-
   /** Returns the parts of a decided condition that give it its outcome. */
   private static List<Expression> deciding(Expression condition, PipelineLog log) {
     boolean negates = condition instanceof Expression.Unary not && not.operator().equals("!");
-    if (!negates && !(condition instanceof Expression.Binary binary && isLogical(binary))) {
+    if (!negates && !(condition instanceof Expression.Binary binary && binary.isLogical())) {
       return List.of(condition);
     }
     Optional<Boolean> needed = log.outcome(condition.site()).map(whole -> whole != negates);

@@ -90,7 +90,7 @@ public final class SkippedCode {
     if (code instanceof Expression.Conditional choice) {
       skippedIf(choice.condition(), false, asStatement(choice.whenTrue()));
       skippedIf(choice.condition(), true, asStatement(choice.whenFalse()));
-    } else if (code instanceof Expression.Binary binary && SkipReason.isLogical(binary)) {
+    } else if (code instanceof Expression.Binary binary && binary.isLogical()) {
       skippedIf(binary.left(), binary.operator().equals("||"), asStatement(binary.right()));
     } else if (code instanceof Expression.Switch choice) {
       for (Expression.Case each : choice.cases()) {
@@ -132,7 +132,7 @@ public final class SkippedCode {
     // The return of a called method skips nothing of its caller, but it may skip a throw.
     Optional<SkipReason> own =
         TreeWalk.find(Statement.class, code)
-                .noneMatch(it -> depth == 0 ? jumps(it) : it instanceof Statement.Throw)
+                .noneMatch(it -> depth == 0 ? it.isJump() : it instanceof Statement.Throw)
             ? Optional.empty()
             : decisionIn(code);
     if (own.isPresent() || depth == DEEPEST_GUARD) {
@@ -152,7 +152,7 @@ public final class SkippedCode {
   private Optional<SkipReason> decisionIn(Statement code) {
     return TreeWalk.find(Statement.If.class, code)
         .filter(choice -> log.outcome(choice.condition().site()).isPresent())
-        .filter(choice -> TreeWalk.find(Statement.class, choice).anyMatch(SkippedCode::jumps))
+        .filter(choice -> TreeWalk.find(Statement.class, choice).anyMatch(Statement::isJump))
         .reduce((earlier, later) -> later)
         .map(choice -> SkipReason.ofCondition(choice.condition(), log))
         .or(
@@ -166,14 +166,6 @@ public final class SkippedCode {
                                     .isEmpty())
                     .findFirst()
                     .map(choice -> SkipReason.ofSwitch(choice.selector(), log)));
-  }
-
-  private static boolean jumps(Statement code) {
-    return code instanceof Statement.Return
-        || code instanceof Statement.Throw
-        || code instanceof Statement.Break
-        || code instanceof Statement.Continue
-        || code instanceof Statement.Yield;
   }
 
   private boolean ran(Statement code) {

@@ -112,4 +112,9 @@ public record Deployments(
     Set<String> files = gaps.stream().map(gap -> gap.site().file()).collect(Collectors.toSet());
     return notices.stream().filter(notice -> !files.contains(notice.site().file())).toList();
   }
+
+  /** Returns the environments in which a module runs. */
+  public Stream<Environment> environmentsOf(ApplicationModule module) {
+    return environments.getOrDefault(module, List.of()).stream();
+  }
 }

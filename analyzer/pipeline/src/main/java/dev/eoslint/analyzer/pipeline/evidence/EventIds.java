@@ -78,11 +78,7 @@ record EventIds(MethodSymbol entry, boolean copiesRecord) {
         .filter(block -> block.site().contains(place))
         .flatMap(
             block -> block.statements().stream().takeWhile(each -> !each.site().contains(place)))
-        .flatMap(
-            each ->
-                each instanceof Statement.LocalVariables locals
-                    ? locals.variables().stream()
-                    : Stream.empty())
+        .flatMap(each -> each.variables().stream())
         .filter(local -> isParsed(local, received))
         .forEachOrdered(received::add);
     return received;

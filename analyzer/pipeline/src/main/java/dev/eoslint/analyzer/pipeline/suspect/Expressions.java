@@ -64,7 +64,7 @@ final class Expressions {
       return scope.select(evaluate(select.scope(), scope), select);
     } else if (code instanceof Expression.Call call) {
       return call(call, false, scope);
-    } else if (code instanceof Expression.Lambda || code instanceof Expression.MethodReference) {
+    } else if (code.isFunction()) {
       return Operand.of(new Operand.Function(code, scope));
     } else if (code instanceof Expression.Creation creation) {
       return create(creation, scope);

@@ -8,7 +8,6 @@ import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Resolves a call to the project's methods that it can enter, by declared types alone (class
@@ -25,11 +24,10 @@ final class Targets {
   static List<MethodSymbol> of(Call call) {
     int count = call.arguments().size();
     if (call.receiver().isEmpty()) {
-      return Stream.iterate(
-              Optional.of(call.scope().type()),
-              Optional::isPresent,
-              it -> it.flatMap(TypeSymbol::outer))
-          .map(type -> implementations(type.orElseThrow(), call.method(), count))
+      return call.scope()
+          .type()
+          .enclosing()
+          .map(type -> implementations(type, call.method(), count))
           .filter(found -> !found.isEmpty())
           .findFirst()
           .orElseGet(List::of);

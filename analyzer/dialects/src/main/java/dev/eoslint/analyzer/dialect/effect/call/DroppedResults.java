@@ -32,10 +32,7 @@ public final class DroppedResults {
   private static boolean endsWith(Site call, Expression chain) {
     return chain instanceof Expression.Call last
         && (last.site().equals(call)
-            ? last.arguments().stream()
-                .noneMatch(
-                    it ->
-                        it instanceof Expression.Lambda || it instanceof Expression.MethodReference)
+            ? last.arguments().stream().noneMatch(it -> it.isFunction())
             : LibraryName.REQUEST_FINISHING_METHOD.matches(last.name())
                 && last.arguments().isEmpty()
                 && last.scope().filter(scope -> endsWith(call, scope)).isPresent());

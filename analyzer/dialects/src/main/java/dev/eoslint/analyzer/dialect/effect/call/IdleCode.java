@@ -164,11 +164,7 @@ public record IdleCode(HarmlessLibraries libraries, Optional<Catalogue> queries)
     TypeSymbol in = call.in();
     if (CallStack.isOnSelf(call.expression())) {
       // A static import leads out of the classes around the call.
-      return Stream.concat(
-              Stream.iterate(
-                      Optional.of(in), Optional::isPresent, type -> type.flatMap(TypeSymbol::outer))
-                  .map(Optional::orElseThrow),
-              call.callees().stream().map(MethodSymbol::owner))
+      return Stream.concat(in.enclosing(), call.callees().stream().map(MethodSymbol::owner))
           .map(JavaType::of);
     }
     return call
@@ -212,9 +208,6 @@ public record IdleCode(HarmlessLibraries libraries, Optional<Catalogue> queries)
   }
 
   private static List<MethodSymbol> methodsNamed(String name, TypeSymbol type) {
-    return type.lineage().stream()
-        .flatMap(TypeSymbol::declaredMethods)
-        .filter(method -> method.declaration().name().equals(name))
-        .toList();
+    return type.allMethods().filter(method -> method.declaration().name().equals(name)).toList();
   }
 }

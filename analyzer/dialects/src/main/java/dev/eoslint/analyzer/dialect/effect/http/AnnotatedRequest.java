@@ -82,18 +82,14 @@ final class AnnotatedRequest {
     }
   }
 
-  /** {@code RequestMethod.POST}, also in braces; a text is the verb itself. */
   private static AbstractValue constantName(Expression written) {
     if (written instanceof Expression.ArrayCreation array && array.elements().size() == 1) {
       return constantName(array.elements().get(0));
-    } else if (written instanceof Expression.Select select) {
-      return AbstractValue.of(Value.known(select.name()));
-    } else if (written instanceof Expression.Name name) {
-      return AbstractValue.of(Value.known(name.identifier()));
-    } else if (written instanceof Expression.Literal literal) {
-      return AbstractValue.of(Value.known(literal.text()));
     }
-    return AbstractValue.opaque();
+    return written
+        .spelling()
+        .map(name -> AbstractValue.of(Value.known(name)))
+        .orElseGet(AbstractValue::opaque);
   }
 
   /** Looks for a key among the headers that annotations of method and interface give. */

@@ -10,7 +10,6 @@ import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.symbols.BeanProperties;
 import dev.eoslint.analyzer.symbols.ConstantTexts;
-import dev.eoslint.analyzer.symbols.JavaProject;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -45,16 +44,9 @@ final class GeneratedOperations {
   }
 
   private static boolean isGenerated(TypeSymbol type) {
-    JavaProject project = type.project();
+    String text = type.fileText();
     return type.isOutline()
-        || project
-            .sources()
-            .file(type.file().path())
-            .map(project::contentOf)
-            .filter(
-                text ->
-                    text.contains("ApiClient") && LibraryName.OPENAPI_GENERATOR_MARK.matches(text))
-            .isPresent();
+        || (text.contains("ApiClient") && LibraryName.OPENAPI_GENERATOR_MARK.matches(text));
   }
 
   private static Optional<ApiOperation> read(MethodSymbol method) {

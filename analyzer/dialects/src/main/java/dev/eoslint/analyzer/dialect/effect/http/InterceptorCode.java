@@ -116,7 +116,7 @@ final class InterceptorCode {
   }
 
   private void add(Expression value, TypeSymbol owner) {
-    if (value instanceof Expression.Lambda || value instanceof Expression.MethodReference) {
+    if (value.isFunction()) {
       inline.add(new Inline(value, owner));
     } else if (value instanceof Expression.Creation creation) {
       creation.body().map(owner::inner).ifPresent(this::addClass);

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -57,14 +58,7 @@ public final class IdempotencyNames {
     return methods.stream()
         .map(MethodSymbol::owner)
         .distinct()
-        .flatMap(
-            type ->
-                type
-                    .project()
-                    .sources()
-                    .file(type.file().path())
-                    .map(type.project()::contentOf)
-                    .stream())
+        .map(TypeSymbol::fileText)
         .anyMatch(Guess.KEY_IN_CODE::matches);
   }
 

@@ -68,9 +68,7 @@ record MappingMethod(TypeSymbol mapper, MethodSymbol method) {
 
   /** Returns all methods of its mapper. */
   Stream<MappingMethod> siblings() {
-    return mapper.lineage().stream()
-        .flatMap(TypeSymbol::declaredMethods)
-        .map(each -> new MappingMethod(mapper, each));
+    return mapper.allMethods().map(each -> new MappingMethod(mapper, each));
   }
 
   boolean ignoresByDefault() {

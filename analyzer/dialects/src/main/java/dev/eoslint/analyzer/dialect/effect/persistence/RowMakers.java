@@ -75,10 +75,7 @@ record RowMakers(TypeSymbol entity, Store table, Invocation save) {
    * repository of the project.
    */
   private boolean maySave(TypedExpression code) {
-    return (code.expression() instanceof Expression.Call call
-            ? saves(call.name())
-            : code.expression() instanceof Expression.MethodReference reference
-                && saves(reference.name()))
+    return code.expression().methodName().filter(RowMakers::saves).isPresent()
         && code.receiver()
             .flatMap(TypedExpression::ownField)
             .map(TypeSymbol.FieldSymbol::type)

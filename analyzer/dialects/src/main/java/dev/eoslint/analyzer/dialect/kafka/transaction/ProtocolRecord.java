@@ -198,10 +198,10 @@ public record ProtocolRecord(FactCollector facts) {
   }
 
   /**
-   * Unseen code in between hides the state of the producer, but not whose transaction a handler
-   * aborts.
+   * Returns whether the method of a call begins a transaction before it. Unseen code in between
+   * hides the state of the producer, but not whose transaction the call ends.
    */
-  private static boolean followsBegin(Invocation end) {
+  public static boolean followsBegin(Invocation end) {
     return Syntax.methodAround(end.site(), end.frame()).stream()
         .flatMap(method -> method.find(Expression.Call.class))
         .filter(call -> call.name().equals("beginTransaction"))

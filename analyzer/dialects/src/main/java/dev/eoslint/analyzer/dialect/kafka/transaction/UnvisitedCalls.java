@@ -72,14 +72,12 @@ public final class UnvisitedCalls {
 
   /** A string can name the method for reflection. */
   private static boolean names(Expression code, String method) {
-    return (code.isCallOf(method))
-        || (code instanceof Expression.MethodReference reference && reference.name().equals(method))
+    return code.methodName().equals(Optional.of(method))
         || (code instanceof Expression.Literal literal && literal.text().equals(method));
   }
 
   private static boolean isFunction(Expression code) {
-    return code instanceof Expression.Lambda
-        || code instanceof Expression.MethodReference
+    return code.isFunction()
         || (code instanceof Expression.Creation creation && creation.body().isPresent());
   }
 }

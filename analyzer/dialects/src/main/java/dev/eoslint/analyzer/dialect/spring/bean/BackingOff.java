@@ -93,11 +93,7 @@ final class BackingOff {
   }
 
   private static Stream<TypeSymbol> owners(Bean bean) {
-    return Stream.iterate(
-            Optional.of(bean.method().owner()),
-            Optional::isPresent,
-            type -> type.flatMap(TypeSymbol::outer))
-        .flatMap(Optional::stream);
+    return bean.method().owner().enclosing();
   }
 
   /** Returns the qualified types and the bean names that a condition asks for. */

@@ -102,7 +102,7 @@ record BeanConditions(ModuleContext module, Unset unset) {
   }
 
   private Match onProfiles(Annotation annotation, TypeSymbol scope) {
-    return values(annotation, scope, "value")
+    return AnnotationValue.in(annotation, scope, "value")
         .map(value -> Match.of(value.text().flatMap(this::activates)))
         .max(Comparator.naturalOrder())
         .orElse(Match.MAYBE);
@@ -128,7 +128,7 @@ record BeanConditions(ModuleContext module, Unset unset) {
     if (prefix.isEmpty() || expected.isEmpty()) {
       return Match.MAYBE;
     }
-    return values(annotation, scope, "name", "value")
+    return AnnotationValue.in(annotation, scope, "name", "value")
         .map(AnnotationValue::text)
         .map(
             name ->
@@ -140,7 +140,7 @@ record BeanConditions(ModuleContext module, Unset unset) {
   boolean isMetByFixedProperties(Annotation condition, TypeSymbol scope) {
     return condition.simpleName().endsWith("Property")
         && of(condition, scope) == Match.YES
-        && values(condition, scope, "name", "value")
+        && AnnotationValue.in(condition, scope, "name", "value")
             .allMatch(
                 name -> isSettled(prefixOf(condition, scope).orElse("") + name.text().orElse("")));
   }
@@ -158,7 +158,7 @@ record BeanConditions(ModuleContext module, Unset unset) {
       Optional<String> prefix = prefixOf(condition, type);
       String value = text(condition, "havingValue", type, "").orElse("");
       if (prefix.isPresent() && !value.isEmpty()) {
-        values(condition, type, "name", "value")
+        AnnotationValue.in(condition, type, "name", "value")
             .flatMap(name -> name.text().stream())
             .forEach(name -> required.put(prefix.get() + name, value));
       }
@@ -248,15 +248,8 @@ record BeanConditions(ModuleContext module, Unset unset) {
    */
   static Stream<Optional<String>> classNames(
       Annotation annotation, TypeSymbol scope, String... members) {
-    return values(annotation, scope, members)
+    return AnnotationValue.in(annotation, scope, members)
         .map(value -> value.className().or(value::text).map(name -> name.replace('$', '.')));
-  }
-
-  static Stream<AnnotationValue> values(
-      Annotation annotation, TypeSymbol scope, String... members) {
-    return Stream.of(members)
-        .flatMap(member -> AnnotationValue.of(annotation, member, scope).stream())
-        .flatMap(value -> value.elements().stream());
   }
 
   private static Optional<String> text(

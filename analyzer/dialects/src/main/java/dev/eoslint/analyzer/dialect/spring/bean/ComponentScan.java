@@ -372,11 +372,11 @@ public final class ComponentScan implements JarClasses {
         case "ComponentScan" ->
             scan(annotation, type, "value", "basePackages", "basePackageClasses");
         case "ComponentScans" ->
-            BeanConditions.values(annotation, type, "value")
+            AnnotationValue.in(annotation, type, "value")
                 .flatMap(value -> value.annotation().stream())
                 .forEach(each -> scan(each, type, "value", "basePackages", "basePackageClasses"));
         case "Import", "ImportAutoConfiguration" ->
-            BeanConditions.values(annotation, type, "value", "classes")
+            AnnotationValue.in(annotation, type, "value", "classes")
                 .flatMap(value -> value.className().stream())
                 .forEach(
                     name -> {
@@ -404,7 +404,7 @@ public final class ComponentScan implements JarClasses {
     if (isStart(type)) {
       excluded.add(annotation, type);
     }
-    List<AnnotationValue> bases = BeanConditions.values(annotation, type, members).toList();
+    List<AnnotationValue> bases = AnnotationValue.in(annotation, type, members).toList();
     if (bases.isEmpty()) {
       // In an annotation, the package is that of whichever class carries it.
       readable &= type.declaration().kind() != TypeDeclaration.Kind.ANNOTATION;

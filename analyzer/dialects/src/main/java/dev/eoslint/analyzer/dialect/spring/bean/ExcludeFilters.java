@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.spring.bean;
 
+import dev.eoslint.analyzer.dialect.inject.AnnotationValue;
 import dev.eoslint.analyzer.dialect.spi.TextParser;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -22,14 +23,14 @@ final class ExcludeFilters {
   private final List<List<String>> patterns = new ArrayList<>();
 
   void add(Annotation scan, TypeSymbol scope) {
-    BeanConditions.values(scan, scope, "excludeFilters")
+    AnnotationValue.in(scan, scope, "excludeFilters")
         .flatMap(filter -> filter.annotation().stream())
         .forEach(
             filter -> {
-              BeanConditions.values(filter, scope, "value", "classes")
+              AnnotationValue.in(filter, scope, "value", "classes")
                   .flatMap(value -> value.className().stream())
                   .forEach(types::add);
-              BeanConditions.values(filter, scope, "pattern")
+              AnnotationValue.in(filter, scope, "pattern")
                   .flatMap(value -> value.text().stream())
                   .map(pattern -> WORD.matcher(pattern).results().map(MatchResult::group).toList())
                   .filter(words -> !words.isEmpty())

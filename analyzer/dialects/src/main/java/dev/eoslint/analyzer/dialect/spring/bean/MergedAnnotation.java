@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.spring.bean;
 
 import dev.eoslint.analyzer.dialect.inject.AnnotationValue;
+import dev.eoslint.analyzer.knowledge.library.Exceptions;
 import dev.eoslint.analyzer.model.Site;
 import java.util.List;
 import java.util.Map;
@@ -26,5 +27,15 @@ public record MergedAnnotation(Site site, Map<String, AnnotationValue> attribute
         .flatMap(name -> member(name).stream())
         .flatMap(value -> value.elements().stream())
         .toList();
+  }
+
+  /** Returns the classes that attributes name, by a literal or in a string. */
+  public Stream<String> classNames(String... names) {
+    return elements(names).stream().flatMap(value -> value.className().or(value::text).stream());
+  }
+
+  /** Returns the same by the names that the table of exceptions knows them by. */
+  public List<String> exceptions(String... names) {
+    return classNames(names).map(Exceptions::nameOf).toList();
   }
 }

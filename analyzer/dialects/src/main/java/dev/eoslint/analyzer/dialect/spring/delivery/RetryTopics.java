@@ -46,8 +46,8 @@ record RetryTopics(ListenerContainer owner, MergedAnnotation annotation) {
     boolean once =
         annotation.member("attempts").flatMap(AnnotationValue::text).equals(Optional.of("1"));
     if (!once) {
-      types("include", "includeNames").forEach(type -> retried.put(type, true));
-      types("exclude", "excludeNames").forEach(type -> retried.put(type, false));
+      annotation.classNames("include", "includeNames").forEach(type -> retried.put(type, true));
+      annotation.classNames("exclude", "excludeNames").forEach(type -> retried.put(type, false));
     }
     Site site = annotation.member("dltStrategy").orElseThrow().site();
     return Optional.of(
@@ -57,11 +57,6 @@ record RetryTopics(ListenerContainer owner, MergedAnnotation annotation) {
             !once && annotation.elements("include", "includeNames").isEmpty(),
             Optional.of(
                 new Handling.Drop(site, annotation.site(), SpringWording.NO_DEAD_LETTERS))));
-  }
-
-  private Stream<String> types(String... members) {
-    return annotation.elements(members).stream()
-        .flatMap(type -> type.className().or(type::text).stream());
   }
 
   /** The copy on a retry topic has another offset, so a key that is made of it changes. */

@@ -166,19 +166,11 @@ final class Doubts {
   }
 
   private Stream<TypeSymbol> containing(List<String> words) {
-    return words.stream()
-        .flatMap(word -> project.filesContaining(word).stream())
-        .filter(file -> !file.isInLibrary())
-        .flatMap(file -> project.typesIn(file).stream());
+    return words.stream().flatMap(project::ownTypesMentioning);
   }
 
   private boolean mentions(TypeSymbol type, List<String> words) {
-    return project
-        .sources()
-        .file(type.file().path())
-        .map(project::contentOf)
-        .filter(text -> words.stream().anyMatch(text::contains))
-        .isPresent();
+    return words.stream().anyMatch(type.fileText()::contains);
   }
 
   private static Optional<String> assuming(String clause) {

@@ -60,15 +60,8 @@ record OuterEntryPoints(SpringBeans beans) {
   }
 
   private static boolean mentionsTransactions(TypeSymbol type) {
-    return type.project()
-        .sources()
-        .file(type.file().path())
-        .map(type.project()::contentOf)
-        .filter(
-            text ->
-                Stream.of(".transaction.", "InTransaction", "TransactionActive")
-                    .anyMatch(text::contains))
-        .isPresent();
+    return Stream.of(".transaction.", "InTransaction", "TransactionActive")
+        .anyMatch(type.fileText()::contains);
   }
 
   private static boolean isPlain(MethodSymbol caller) {

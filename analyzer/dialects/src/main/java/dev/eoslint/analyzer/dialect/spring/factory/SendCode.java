@@ -25,7 +25,7 @@ record SendCode(String template, String send, boolean isStatement) {
         .map(
             call ->
                 new SendCode(
-                    call.scope().flatMap(SendCode::nameOf).orElse("<template>"),
+                    call.scope().flatMap(Expression::simpleName).orElse("<template>"),
                     "%s(%s)".formatted(call.name(), argumentsOf(call)),
                     method
                         .find(Statement.ExpressionStatement.class)
@@ -35,7 +35,7 @@ record SendCode(String template, String send, boolean isStatement) {
   private static String argumentsOf(Expression.Call call) {
     String names =
         call.arguments().stream()
-            .flatMap(each -> nameOf(each).stream())
+            .flatMap(each -> each.simpleName().stream())
             .collect(Collectors.joining(", "));
     return call.arguments().stream().allMatch(Expression.Name.class::isInstance)
             && names.length() <= MAX_ARGUMENTS_LENGTH
@@ -43,12 +43,6 @@ record SendCode(String template, String send, boolean isStatement) {
         : call.arguments().stream().anyMatch(Expression.Call.class::isInstance)
             ? "<arguments, computed outside the lambda>"
             : "<arguments>";
-  }
-
-  private static Optional<String> nameOf(Expression expression) {
-    return expression instanceof Expression.Name name
-        ? Optional.of(name.identifier())
-        : Optional.empty();
   }
 
   /** Returns the send in a transaction of its own. */

@@ -78,9 +78,7 @@ final class LocalSuppliers {
   }
 
   private static Optional<Variable> onlyVariableOf(Statement code) {
-    return code instanceof Statement.LocalVariables locals && locals.variables().size() == 1
-        ? Optional.of(locals.variables().get(0))
-        : Optional.empty();
+    return code.variables().stream().findFirst().filter(any -> code.variables().size() == 1);
   }
 
   private static Stream<Variable> suppliersIn(Statement.Block body) {
@@ -104,18 +102,12 @@ final class LocalSuppliers {
             TreeWalk.find(Statement.Block.class, body)
                 .filter(block -> block.site().contains(supplier.site()))
                 .flatMap(block -> block.statements().stream())
-                .flatMap(LocalSuppliers::declaredBy)
+                .flatMap(code -> code.variables().stream())
                 .filter(local -> local.site().compareTo(supplier.site()) < 0));
     Expression value = result.expression();
     return value instanceof Expression.Literal || visible.anyMatch(it -> value.isName(it.name()))
         ? Optional.of(value)
         : Optional.empty();
-  }
-
-  private static Stream<Variable> declaredBy(Statement code) {
-    return code instanceof Statement.LocalVariables locals
-        ? locals.variables().stream()
-        : Stream.empty();
   }
 
   private static boolean isOnlyAsked(Variable supplier, Statement.Block body, Method method) {
