@@ -150,47 +150,35 @@ public record Coverage(
   }
 
   Coverage withGaps(List<CoverageGap> others, List<CoverageGap> withFinding) {
-    return new Coverage(
-        producers,
-        consumers,
-        streamsApplications,
-        pipelines,
-        partlyKnownClients,
-        others,
-        unknownPipelines,
-        withFinding,
-        partialRules,
-        mainChecks);
+    return with(others, withFinding, partialRules, mainChecks);
   }
 
   Coverage withPartialRules(Set<String> rules) {
-    return new Coverage(
-        producers,
-        consumers,
-        streamsApplications,
-        pipelines,
-        partlyKnownClients,
-        gaps,
-        unknownPipelines,
-        gapsWithFinding,
-        rules,
-        mainChecks);
+    return with(gaps, gapsWithFinding, rules, mainChecks);
   }
 
   /** Returns the same counts and gaps with other items of the main checks. */
   @Internal
   public Coverage withMainChecks(MainCheckAccount account) {
+    return with(gaps, gapsWithFinding, partialRules, account);
+  }
+
+  private Coverage with(
+      List<CoverageGap> open,
+      List<CoverageGap> reported,
+      Set<String> rules,
+      MainCheckAccount items) {
     return new Coverage(
         producers,
         consumers,
         streamsApplications,
         pipelines,
         partlyKnownClients,
-        gaps,
+        open,
         unknownPipelines,
-        gapsWithFinding,
-        partialRules,
-        account);
+        reported,
+        rules,
+        items);
   }
 
   /** Returns the gaps at the given sites, and counts only those of {@code all} that start there. */

@@ -258,7 +258,7 @@ public record LintResult(
   /** Returns this result with other items of the main checks. */
   @Internal
   public LintResult withMainChecks(MainCheckAccount account) {
-    return with(coverage.withMainChecks(account), owners);
+    return with(any -> true, coverage.withMainChecks(account), owners);
   }
 
   /**
@@ -329,14 +329,15 @@ public record LintResult(
   /** Returns this result with some findings harming only the applications of these callers. */
   @Internal
   public LintResult blaming(Map<Finding, List<EffectCallers.Caller>> callers) {
-    return with(coverage, owners.narrowedTo(callers));
+    return with(any -> true, coverage, owners.narrowedTo(callers));
   }
 
-  private LintResult with(Coverage covered, FindingOwners harmed) {
+  /** Returns this result with only the {@code kept} of its suppressed findings. */
+  private LintResult with(Predicate<Finding> kept, Coverage covered, FindingOwners harmed) {
     return new LintResult(
         root,
         findings,
-        suppressed,
+        suppressed.stream().filter(each -> kept.test(each.finding())).toList(),
         notices,
         rules,
         summary,
@@ -367,40 +368,15 @@ public record LintResult(
         .filter(kept.negate())
         .flatMap(finding -> finding.unfolded().stream())
         .forEach(part -> partial.add(part.rule()));
-    return new LintResult(
-        root,
-        findings.stream().filter(kept).toList(),
-        suppressed.stream().filter(each -> kept.test(each.finding())).toList(),
-        notices,
-        rules,
-        summary,
-        sources,
-        coverage.withPartialRules(partial),
-        docsUrl,
-        known.filter(kept),
-        guarantees,
-        fixes,
-        mistakes,
-        owners.countingOnly(kept));
+    return with(findings.stream().filter(kept).toList(), notices, known.filter(kept), guarantees)
+        .with(kept, coverage.withPartialRules(partial), owners.countingOnly(kept));
   }
 
   private LintResult filter(
       Predicate<Finding> kept, Predicate<Site> sites, FindingOwners remaining) {
-    return new LintResult(
-        root,
-        withParts(kept),
-        suppressed.stream().filter(each -> kept.test(each.finding())).toList(),
-        notices.stream().filter(notice -> sites.test(notice.site())).toList(),
-        rules,
-        summary,
-        sources,
-        coverage.restrictedTo(sites, guarantees.pipelines()),
-        docsUrl,
-        known.filter(kept),
-        guarantees.restrictedTo(sites),
-        fixes,
-        mistakes,
-        remaining);
+    List<Notice> notes = notices.stream().filter(notice -> sites.test(notice.site())).toList();
+    return with(withParts(kept), notes, known.filter(kept), guarantees.restrictedTo(sites))
+        .with(kept, coverage.restrictedTo(sites, guarantees.pipelines()), remaining);
   }
 
   /** Returns the findings with only some of their parts, which can be in different files. */

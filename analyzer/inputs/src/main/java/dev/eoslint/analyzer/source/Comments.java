@@ -106,7 +106,7 @@ final class Comments {
       if (first == '"' || first == '\'') {
         return literal(at);
       } else if (first == '/' && text.startsWith("//", at)) {
-        return comment(at, lineEnd(at));
+        return comment(at, Lines.endOf(text, at));
       } else if (first == '/' && text.startsWith("/*", at)) {
         return block(at, "*/");
       }
@@ -119,12 +119,15 @@ final class Comments {
     char before = at == 0 ? '\n' : text.charAt(at - 1);
     boolean startsWord = Character.isWhitespace(before);
     return switch (text.charAt(at)) {
-      case '#' -> startsWord ? comment(at, lineEnd(at)) : at + 1;
+      case '#' -> startsWord ? comment(at, Lines.endOf(text, at)) : at + 1;
       case '/' ->
           kind == FileKind.HOCON && startsWord && text.startsWith("//", at)
-              ? comment(at, lineEnd(at))
+              ? comment(at, Lines.endOf(text, at))
               : at + 1;
-      case '!' -> kind == FileKind.HOCON && Lines.isEnd(before) ? comment(at, lineEnd(at)) : at + 1;
+      case '!' ->
+          kind == FileKind.HOCON && Lines.isEnd(before)
+              ? comment(at, Lines.endOf(text, at))
+              : at + 1;
       case '{' ->
           text.startsWith("{{/*", at) || text.startsWith("{{- /*", at)
               ? block(text.indexOf('/', at), "*/")
@@ -146,7 +149,7 @@ final class Comments {
                 && (text.charAt(at) == ';'
                     || text.startsWith("::", at)
                     || text.regionMatches(true, at, "rem ", 0, 4)));
-    return opens ? comment(at, lineEnd(at)) : inSettings(at);
+    return opens ? comment(at, Lines.endOf(text, at)) : inSettings(at);
   }
 
   /** Only a whole line is a comment, and not one that continues a value. */
@@ -155,7 +158,7 @@ final class Comments {
     if (Character.isWhitespace(first)) {
       return start + 1;
     } else if (first == '#' || first == '!') {
-      return comment(start, lineEnd(start));
+      return comment(start, Lines.endOf(text, start));
     }
     int at = start;
     while (at < text.length() && !Lines.isEnd(text.charAt(at))) {
@@ -175,7 +178,7 @@ final class Comments {
   private int inSql(int at) {
     return switch (text.charAt(at)) {
       case '\'', '"' -> literal(at);
-      case '-' -> text.startsWith("--", at) ? comment(at, lineEnd(at)) : at + 1;
+      case '-' -> text.startsWith("--", at) ? comment(at, Lines.endOf(text, at)) : at + 1;
       case '/' ->
           text.startsWith("/*", at) && !text.startsWith("/*+", at) && !text.startsWith("/*!", at)
               ? block(at, "*/")
@@ -213,13 +216,5 @@ final class Comments {
   private int next(String part, int from) {
     int at = text.indexOf(part, from);
     return at < 0 ? text.length() : at;
-  }
-
-  private int lineEnd(int from) {
-    int at = from;
-    while (at < text.length() && !Lines.isEnd(text.charAt(at))) {
-      at++;
-    }
-    return at;
   }
 }

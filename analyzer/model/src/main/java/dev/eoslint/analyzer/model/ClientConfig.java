@@ -105,17 +105,7 @@ public record ClientConfig(
 
   /** Returns this configuration as one that a framework reads from its own file. */
   public ClientConfig withNaming(KeyNaming keys) {
-    return new ClientConfig(
-        role,
-        settings,
-        ignored,
-        frameworkDefaults,
-        complete,
-        profile,
-        beginning,
-        Optional.of(keys),
-        unreadSource,
-        unseen);
+    return knownAs(complete, Optional.of(keys), unreadSource, unseen);
   }
 
   /** Returns a configuration of which nothing is known. */
@@ -126,33 +116,13 @@ public record ClientConfig(
 
   /** Returns this configuration when something unseen may add to it. */
   public ClientConfig asIncomplete() {
-    return new ClientConfig(
-        role,
-        settings,
-        ignored,
-        frameworkDefaults,
-        false,
-        profile,
-        beginning,
-        naming,
-        Optional.empty(),
-        unseen.map(input -> UnseenInput.at(input.site())));
+    return knownAs(false, naming, Optional.empty(), unseen.map(it -> UnseenInput.at(it.site())));
   }
 
   /** Returns this configuration with what has made it incomplete. */
   @Internal
   public ClientConfig withUnseen(Optional<UnseenInput> input) {
-    return new ClientConfig(
-        role,
-        settings,
-        ignored,
-        frameworkDefaults,
-        complete,
-        profile,
-        beginning,
-        naming,
-        unreadSource,
-        input);
+    return knownAs(complete, naming, unreadSource, input);
   }
 
   /** Returns this configuration when a source that is not read may override it. */
@@ -162,47 +132,17 @@ public record ClientConfig(
 
   /** Returns this configuration when all that is unknown of it comes from {@code source}. */
   public ClientConfig withOnlyUnread(String source) {
-    return new ClientConfig(
-        role,
-        settings,
-        ignored,
-        frameworkDefaults,
-        false,
-        profile,
-        beginning,
-        naming,
-        Optional.of(source),
-        unseen);
+    return knownAs(false, naming, Optional.of(source), unseen);
   }
 
   /** Returns this configuration with {@code overrides} written after its own settings. */
   public ClientConfig withSettings(List<Setting> overrides) {
-    return new ClientConfig(
-        role,
-        Stream.concat(settings.stream(), overrides.stream()).toList(),
-        ignored,
-        frameworkDefaults,
-        complete,
-        profile,
-        beginning,
-        naming,
-        unreadSource,
-        unseen);
+    return holding(Stream.concat(settings.stream(), overrides.stream()).toList(), ignored);
   }
 
   /** Returns this configuration with more settings that do not reach the client. */
   public ClientConfig withIgnored(List<IgnoredSetting> more) {
-    return new ClientConfig(
-        role,
-        settings,
-        Stream.concat(ignored.stream(), more.stream()).distinct().toList(),
-        frameworkDefaults,
-        complete,
-        profile,
-        beginning,
-        naming,
-        unreadSource,
-        unseen);
+    return holding(settings, Stream.concat(ignored.stream(), more.stream()).distinct().toList());
   }
 
   /**
@@ -263,5 +203,28 @@ public record ClientConfig(
   /** Returns a setting of {@code key} that has no effect where the user wrote it. */
   public Optional<IgnoredSetting> ignoredSetting(String key) {
     return ignored.stream().filter(entry -> entry.setting().key().equals(key)).findFirst();
+  }
+
+  private ClientConfig holding(List<Setting> used, List<IgnoredSetting> lost) {
+    return new ClientConfig(
+        role,
+        used,
+        lost,
+        frameworkDefaults,
+        complete,
+        profile,
+        beginning,
+        naming,
+        unreadSource,
+        unseen);
+  }
+
+  private ClientConfig knownAs(
+      boolean whole,
+      Optional<KeyNaming> keys,
+      Optional<String> source,
+      Optional<UnseenInput> input) {
+    return new ClientConfig(
+        role, settings, ignored, frameworkDefaults, whole, profile, beginning, keys, source, input);
   }
 }

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.kotlin;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import dev.eoslint.analyzer.source.Lines;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
@@ -52,7 +53,7 @@ final class KotlinScanner {
   private int inCode(int index) {
     char character = content.charAt(index);
     if (content.startsWith("//", index) || content.startsWith("/*", index)) {
-      int end = content.charAt(index + 1) == '/' ? endOfLine(index) : endOfBlock(index);
+      int end = content.charAt(index + 1) == '/' ? Lines.endOf(content, index) : endOfBlock(index);
       comments.put(index, end);
       return blank(index, end);
     } else if (character == '\'') {
@@ -60,7 +61,7 @@ final class KotlinScanner {
       return literal.lookingAt() ? blank(index + 1, literal.end() - 1) + 1 : index + 1;
     } else if (character == '`') {
       int end = content.indexOf('`', index + 1);
-      return end < 0 || end > endOfLine(index) ? index + 1 : end + 1;
+      return end < 0 || end > Lines.endOf(content, index) ? index + 1 : end + 1;
     } else if ("([{\"".indexOf(character) >= 0) {
       open.push(index);
       return index + (isRaw(index) ? 3 : 1);
@@ -94,14 +95,6 @@ final class KotlinScanner {
     int start = open.pop();
     partners.put(start, index);
     partners.put(index, start);
-  }
-
-  private int endOfLine(int index) {
-    int end = index;
-    while (end < content.length() && content.charAt(end) != '\n' && content.charAt(end) != '\r') {
-      end++;
-    }
-    return end;
   }
 
   /** Kotlin's block comments nest. */

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.symbols;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
@@ -26,17 +27,7 @@ final class Resolver {
   private static final int MOST_STEPS = 30;
 
   /** The methods that every class or enum inherits, whatever it declares. */
-  private static final Set<String> INHERITED =
-      Set.of(
-          "equals",
-          "hashCode",
-          "toString",
-          "wait",
-          "notify",
-          "compareTo",
-          "name",
-          "valueOf",
-          "values");
+  private static final Set<String> INHERITED = ApiTables.names("inherited-methods");
 
   private static final Set<String> COLLECTIONS =
       Set.of("java.util.List", "java.util.Set", "java.util.Collection", "java.lang.Iterable");

@@ -117,6 +117,13 @@ public final class TypeSymbol {
             .flatMap(each -> named(each.memberOwner()).symbol().stream()));
   }
 
+  /** Returns this type, and then the anonymous classes in its code. */
+  public Stream<TypeSymbol> withAnonymous() {
+    return Stream.concat(
+        Stream.of(this),
+        find(Expression.Creation.class).flatMap(made -> made.body().stream()).map(this::inner));
+  }
+
   /** Returns its file, unless the project's searches leave that out. */
   public Optional<SourceFile> source() {
     return project.sources().file(file.path());
@@ -438,9 +445,9 @@ public final class TypeSymbol {
   }
 
   /** Returns its own file, and unless the member is private, the others that may use it. */
-  List<SourceFile> filesThatMayUse(String member, Set<String> modifiers) {
+  public List<SourceFile> filesThatMayUse(String member, Set<String> modifiers) {
     return Stream.concat(
-            project.sources().file(file.path()).stream(),
+            source().stream(),
             modifiers.contains("private") ? Stream.empty() : filesMentioning(member))
         .distinct()
         .toList();

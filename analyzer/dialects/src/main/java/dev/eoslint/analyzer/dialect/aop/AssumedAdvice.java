@@ -49,17 +49,13 @@ public record AssumedAdvice(JavaProject project, IdleCode idleCode) {
     return advice
         .find(Expression.Call.class)
         .filter(call -> call.name().equals("proceed"))
-        .filter(call -> !call.arguments().stream().allMatch(AssumedAdvice::isGetArgs))
+        .filter(call -> !call.arguments().stream().allMatch(given -> given.isCallOf("getArgs")))
         .map(
             call ->
                 new Assumption(
                     call.site(),
                     "The arguments that this advice passes on keep the record's data and its keys.",
                     mayApply));
-  }
-
-  private static boolean isGetArgs(Expression argument) {
-    return argument.isCallOf("getArgs");
   }
 
   private static Stream<Assumption> ofXmlBeans(TypeSymbol type) {

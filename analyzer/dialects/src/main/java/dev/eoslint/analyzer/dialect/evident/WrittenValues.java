@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.dialect.evident;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.jdk.ExternalValues;
 import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.MainSetting;
 import dev.eoslint.analyzer.model.Site;
@@ -35,14 +36,7 @@ public final class WrittenValues {
       Set.of("valueOf", "requireNonNull", "checkNotNull", "ofNullable");
   private static final Set<String> COLLECTIONS =
       Set.of("of", "asList", "singleton", "singletonList", "newArrayList", "copyOf");
-  private static final Set<String> WITH_DEFAULT =
-      Set.of(
-          "requireNonNullElse",
-          "firstNonNull",
-          "defaultIfBlank",
-          "defaultIfEmpty",
-          "defaultString",
-          "toString");
+  private static final Set<String> WITH_DEFAULT = ApiTables.names("defaulting-methods");
   private static final Set<String> NAMED_BY_TOPIC =
       Set.of("ProducerRecord", "TopicPartition", "ArrayList", "HashSet");
 

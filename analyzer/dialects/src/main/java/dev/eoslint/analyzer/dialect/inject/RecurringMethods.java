@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.inject;
 
 import dev.eoslint.analyzer.ir.Annotation;
+import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
@@ -16,13 +17,7 @@ final class RecurringMethods {
   /**
    * These resolve from an import on demand. Other libraries' {@code Timeout} only limits a call.
    */
-  private static final Set<String> QUALIFIED =
-      Set.of(
-          "org.springframework.kafka.annotation.KafkaListener",
-          "org.springframework.scheduling.annotation.Scheduled",
-          "org.eclipse.microprofile.reactive.messaging.Incoming",
-          "jakarta.ejb.Timeout",
-          "javax.ejb.Timeout");
+  private static final Set<String> QUALIFIED = ApiTables.names("recurring-annotations");
 
   private RecurringMethods() {}
 

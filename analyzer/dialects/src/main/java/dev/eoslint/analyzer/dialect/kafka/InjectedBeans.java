@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.TypeName;
 import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -27,17 +28,7 @@ final class InjectedBeans {
       Set.of("Qualifier", "Named", "Identifier", "Resource", "Bean");
 
   /** The annotations of a bean method that do not tell it from another one. */
-  private static final Set<String> UNQUALIFIED =
-      Set.of(
-          "Provides",
-          "Produces",
-          "Bean",
-          "Singleton",
-          "ApplicationScoped",
-          "Dependent",
-          "Prototype",
-          "Default",
-          "Primary");
+  private static final Set<String> UNQUALIFIED = ApiTables.names("no-qualifiers");
 
   private InjectedBeans() {}
 

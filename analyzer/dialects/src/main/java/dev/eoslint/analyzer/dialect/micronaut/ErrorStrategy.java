@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.dialect.inject.Annotated;
 import dev.eoslint.analyzer.dialect.inject.Execution;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.engine.query.CalledNames;
+import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.Explanation;
 import dev.eoslint.analyzer.model.Site;
@@ -31,14 +32,7 @@ record ErrorStrategy(Outcome outcome, Site site) {
   private static final long PRACTICALLY_ENDLESS = 100_000;
 
   /** Later releases have more, which can stop the consumer or name a dead-letter topic. */
-  private static final Set<String> MEMBERS =
-      Set.of(
-          "value",
-          "retryCount",
-          "retryCountValue",
-          "retryDelay",
-          "handleAllExceptions",
-          "exceptionTypes");
+  private static final Set<String> MEMBERS = ApiTables.names("error-strategy-members");
 
   /** What Micronaut does. */
   enum Outcome {

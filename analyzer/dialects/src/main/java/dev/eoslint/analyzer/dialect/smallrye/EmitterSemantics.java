@@ -16,6 +16,7 @@ import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.facts.EvidentHarms;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.TracedStep;
+import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.Explanation;
 import dev.eoslint.analyzer.model.Site;
@@ -30,14 +31,7 @@ import java.util.Set;
 record EmitterSemantics(Emitters emitters, MessageSemantics messages, FactCollector facts)
     implements LibrarySemantics, LazyCalls {
 
-  private static final Set<String> SENDS =
-      Set.of(
-          "send",
-          "sendMessage",
-          "sendAndAwait",
-          "sendMessageAndAwait",
-          "sendAndForget",
-          "sendMessageAndForget");
+  private static final Set<String> SENDS = ApiTables.names("emitter-sends");
 
   @Override
   public Optional<AbstractValue> call(Invocation call) {

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.spi;
 
+import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.symbols.JavaProject;
 import java.util.Set;
@@ -10,15 +11,7 @@ public final class StreamsCode {
    * No topology is built or started without one of these. Spring's annotation alone only makes an
    * empty builder.
    */
-  private static final Set<String> NAMES =
-      Set.of(
-          "GlobalKTable",
-          "KStream",
-          "KTable",
-          "KafkaStreams",
-          "StreamsBuilder",
-          "StreamsBuilderFactoryBean",
-          "Topology");
+  private static final Set<String> NAMES = ApiTables.names("streams-code-types");
 
   private StreamsCode() {}
 

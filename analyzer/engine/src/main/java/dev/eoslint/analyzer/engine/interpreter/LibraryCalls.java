@@ -25,6 +25,7 @@ import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.state.Witnesses;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.ir.Method;
+import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
@@ -48,15 +49,7 @@ import java.util.regex.Pattern;
  */
 record LibraryCalls(Interpreter interpreter) {
 
-  private static final Set<String> BASIC_PACKAGES =
-      Set.of(
-          "java.lang",
-          "java.util",
-          "java.util.function",
-          "java.util.stream",
-          "java.time",
-          "java.text",
-          "org.slf4j");
+  private static final Set<String> BASIC_PACKAGES = ApiTables.names("basic-packages");
 
   private static final Set<String> LATER = Set.of("<init>", "submit", "addCallback", "addListener");
 

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Scalars;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import java.util.Optional;
 import java.util.Set;
 
@@ -12,13 +13,7 @@ import java.util.Set;
  * that are only partly known: {@code "orders-" + host} is not empty, whatever the host is.
  */
 final class BlankTests implements LibrarySemantics {
-  private static final Set<String> HELPERS =
-      Set.of(
-          "org.springframework.util.StringUtils",
-          "org.springframework.util.ObjectUtils",
-          "org.apache.commons.lang3.StringUtils",
-          "org.apache.commons.lang.StringUtils",
-          "com.google.common.base.Strings");
+  private static final Set<String> HELPERS = ApiTables.names("string-utilities");
   private static final Set<String> FOR_TEXT =
       Set.of("hasText", "hasLength", "isNotBlank", "isNotEmpty");
   private static final Set<String> FOR_NONE = Set.of("isEmpty", "isBlank", "isNullOrEmpty");

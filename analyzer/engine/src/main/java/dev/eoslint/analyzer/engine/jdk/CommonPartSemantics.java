@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.Constants;
 import dev.eoslint.analyzer.engine.state.HeapObject;
+import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.model.CommonPart;
 import dev.eoslint.analyzer.model.Provenance;
@@ -39,14 +40,7 @@ final class CommonPartSemantics implements LibrarySemantics {
 
   private static final Set<String> ATOMIC_NUMBERS =
       Set.of("java.util.concurrent.atomic.AtomicInteger", "java.util.concurrent.atomic.AtomicLong");
-  private static final Set<String> STEPS =
-      Set.of(
-          "getAndIncrement",
-          "incrementAndGet",
-          "getAndDecrement",
-          "decrementAndGet",
-          "getAndAdd",
-          "addAndGet");
+  private static final Set<String> STEPS = ApiTables.names("counter-steps");
   private static final Set<String> OF_THREAD = Set.of("getName", "getId", "threadId", "toString");
   private static final Set<String> OF_CLASS =
       Set.of("getName", "getSimpleName", "getCanonicalName", "getTypeName", "getPackageName");

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.engine.typestate.HeldLock;
+import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.List;
 import java.util.Map;
@@ -19,13 +20,7 @@ import java.util.Set;
  */
 final class LockSemantics implements LibrarySemantics {
 
-  private static final Set<String> LOCKS =
-      Set.of(
-          "java.util.concurrent.locks.Lock",
-          "java.util.concurrent.locks.ReentrantLock",
-          "java.util.concurrent.locks.ReadWriteLock",
-          "java.util.concurrent.locks.ReentrantReadWriteLock",
-          "java.util.concurrent.Semaphore");
+  private static final Set<String> LOCKS = ApiTables.names("lock-types");
   private static final Set<String> TAKING =
       Set.of("lock", "lockInterruptibly", "tryLock", "acquire", "acquireUninterruptibly");
   private static final Set<String> RELEASING = Set.of("unlock", "release");

@@ -23,13 +23,7 @@ import java.util.stream.Stream;
  */
 final class NumberSemantics implements LibrarySemantics {
 
-  private static final Set<String> BOXES =
-      Set.of(
-          "java.lang.Integer",
-          "java.lang.Long",
-          "java.lang.Short",
-          "java.lang.Boolean",
-          "java.lang.Double");
+  private static final Set<String> BOXES = ApiTables.names("boxed-numbers");
   private static final String DURATION = "java.time.Duration";
   private static final String TIME_UNIT = "java.util.concurrent.TimeUnit";
   private static final String NANOSECONDS = Durations.NANOSECONDS;

@@ -102,7 +102,9 @@ record Calls(Session session) {
 
   private static boolean isOnSelf(Expression.Call call, Optional<Visit> visit, Scope scope) {
     return visit.filter(Visit::isOnObject).isPresent()
-        || scope.enclosing().stream()
+        || scope
+            .type()
+            .enclosing()
             .flatMap(type -> type.methods(call.name(), call.arguments().size()).stream())
             .anyMatch(method -> !method.declaration().isStatic());
   }

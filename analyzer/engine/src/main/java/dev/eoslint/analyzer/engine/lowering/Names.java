@@ -46,7 +46,7 @@ record Names(Session session) {
       return new Op.Local(name);
     }
     Optional<Read> read = session.recording.read(written.site(), name, scope.path());
-    for (TypeSymbol type : scope.enclosing()) {
+    for (TypeSymbol type : scope.type().enclosing().toList()) {
       Optional<Op> member = member(type, name, read);
       if (member.isPresent()) {
         return member.get();

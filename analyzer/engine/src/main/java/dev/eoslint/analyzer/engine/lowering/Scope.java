@@ -59,9 +59,4 @@ record Scope(
             : Optional.of(variable.type());
     locals.put(variable.name(), written.map(type::resolve));
   }
-
-  /** Returns the type whose code this is, and those around it. */
-  List<TypeSymbol> enclosing() {
-    return type.enclosing().toList();
-  }
 }

@@ -47,22 +47,18 @@ public record ArgumentSlice(MethodSymbol caller, List<Statement> statements, Exp
                 : "::" + callee.declaration().name())) {
       return List.of();
     }
-    List<ArgumentSlice> slices = new ArrayList<>();
-    for (TypeSymbol type :
-        files.stream().flatMap(file -> project.typesIn(file).stream()).toList()) {
-      for (Expression argument : argumentsIn(type, callee, index)) {
-        Optional<ArgumentSlice> slice =
-            type.declaredMethods(
-                    method -> !method.isGenerated() && method.site().contains(argument.site()))
-                .findFirst()
-                .flatMap(caller -> in(caller, argument));
-        if (slice.isEmpty()) {
-          return List.of();
-        }
-        slices.add(slice.get());
-      }
-    }
-    return slices;
+    List<Optional<ArgumentSlice>> slices =
+        argumentsIn(files, callee, index)
+            .map(
+                argument ->
+                    argument
+                        .method()
+                        .filter(caller -> !caller.declaration().isGenerated())
+                        .flatMap(caller -> in(caller, argument.expression())))
+            .toList();
+    return slices.contains(Optional.empty())
+        ? List.of()
+        : slices.stream().map(Optional::orElseThrow).toList();
   }
 
   /** Returns the slice for what {@code method} leaves in a field of its object. */
@@ -78,31 +74,25 @@ public record ArgumentSlice(MethodSymbol caller, List<Statement> statements, Exp
    * Returns the arguments for a parameter. Overloads pass it on under its name, at whichever
    * position.
    */
-  private static List<Expression> argumentsIn(TypeSymbol type, MethodSymbol callee, int index) {
+  private static Stream<TypedExpression> argumentsIn(
+      List<SourceFile> files, MethodSymbol callee, int index) {
     String parameter = callee.declaration().parameters().get(index).name();
-    List<MethodSymbol> overloads =
-        callee
-            .owner()
-            .declaredMethods(each -> each.name().equals(callee.declaration().name()))
-            .toList();
-    return type.find(Expression.class)
-        .filter(
-            code ->
-                type.declaration().memberTypes().stream()
-                    .noneMatch(member -> member.site().contains(code.site())))
+    return callee
+        .owner()
+        .declaredMethods(each -> each.name().equals(callee.declaration().name()))
         .flatMap(
-            code ->
-                overloads.stream()
-                    .filter(new TypedExpression(code, type)::mayCall)
-                    .map(
-                        overload ->
-                            overload.declaration().parameters().stream()
-                                .map(Variable::name)
-                                .toList()
-                                .indexOf(parameter))
-                    .filter(position -> position >= 0 && position < code.arguments().size())
-                    .map(code.arguments()::get))
-        .toList();
+            overload -> {
+              int position =
+                  overload.declaration().parameters().stream()
+                      .map(Variable::name)
+                      .toList()
+                      .indexOf(parameter);
+              return position < 0
+                  ? Stream.empty()
+                  : overload
+                      .callsIn(files)
+                      .flatMap(call -> call.arguments().skip(position).limit(1));
+            });
   }
 
   private static Optional<ArgumentSlice> in(MethodSymbol caller, Expression argument) {

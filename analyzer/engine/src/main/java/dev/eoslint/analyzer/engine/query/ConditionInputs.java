@@ -3,10 +3,8 @@ package dev.eoslint.analyzer.engine.query;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.witness.Condition;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeParts;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.model.Site;
@@ -131,7 +129,7 @@ public final class ConditionInputs {
       boolean bound = symbol.index() >= 0 || local.initialiser().isPresent();
       external &=
           assignments.size() <= (bound ? 0 : 1)
-              && !isCaught(local, method.get().declaration())
+              && !isCaught(local, method.get())
               && !isFilled(local, method.get());
       assignments.forEach(assignment -> visitValue(assignment.expression(), in));
       local.initialiser().ifPresent(value -> visitValue(value, in));
@@ -157,10 +155,9 @@ public final class ConditionInputs {
             call -> call.scope().filter(scope -> method.part(scope).names(local)).isPresent());
   }
 
-  private static boolean isCaught(Variable local, Method method) {
-    return TreeWalk.find(Statement.Try.class, method)
-        .flatMap(attempt -> attempt.handlers().stream())
-        .anyMatch(handler -> handler.site().equals(local.site()));
+  private static boolean isCaught(Variable local, MethodSymbol method) {
+    return Syntax.handlersAround(local.site(), method)
+        .anyMatch(it -> it.site().equals(local.site()));
   }
 
   /** An abstract or inherited method can read anything. */

@@ -13,6 +13,7 @@ import dev.eoslint.analyzer.symbols.TypedExpression;
 import dev.eoslint.analyzer.symbols.VariableSymbol;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -87,12 +88,7 @@ final class Counters {
 
   /** A jump in a task or an inner loop does not leave this loop. */
   private static boolean isLeftEarly(Statement.Loop loop) {
-    List<Site> functions =
-        TreeWalk.find(Expression.class, loop.body())
-            .filter(
-                each -> each instanceof Expression.Lambda || each instanceof Expression.Creation)
-            .map(Expression::site)
-            .toList();
+    Predicate<Site> inTask = Syntax.inFunctionOf(loop.body());
     List<Site> inner =
         TreeWalk.find(Statement.Loop.class, loop.body()).map(Statement::site).toList();
     return TreeWalk.find(Statement.class, loop.body())
@@ -101,6 +97,6 @@ final class Counters {
                 each instanceof Statement.Return
                     || (each instanceof Statement.Break
                         && inner.stream().noneMatch(other -> other.contains(each.site()))))
-        .anyMatch(jump -> functions.stream().noneMatch(code -> code.contains(jump.site())));
+        .anyMatch(jump -> !inTask.test(jump.site()));
   }
 }

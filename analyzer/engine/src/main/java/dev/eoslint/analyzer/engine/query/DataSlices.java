@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.engine.query;
 
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeParts;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
@@ -11,6 +10,7 @@ import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.StepBack;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import dev.eoslint.analyzer.symbols.TypedExpression;
+import dev.eoslint.analyzer.symbols.VariableSymbol;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -104,20 +104,15 @@ public final class DataSlices {
   }
 
   private void read(TypeSymbol type) {
-    for (Variable field : type.declaration().fields()) {
-      field.initialiser().ifPresent(value -> store(field.site(), value, type));
-    }
+    type.declaredFields().forEach(field -> store(field, field.initializer()));
     for (MethodSymbol method : type.declaredMethods().toList()) {
-      method
-          .find(Variable.class)
-          .forEach(
-              local -> local.initialiser().ifPresent(value -> store(local.site(), value, type)));
-      for (Statement.Loop loop : method.find(Statement.Loop.class).toList()) {
-        loop.element()
-            .ifPresent(element -> store(element.site(), loop.iterable().orElseThrow(), type));
-      }
+      method.locals().forEach(local -> store(local, local.initializer().or(local::iterable)));
       method.find(Expression.class).forEach(each -> read(each, type));
     }
+  }
+
+  private void store(VariableSymbol variable, Optional<TypedExpression> first) {
+    first.ifPresent(value -> store(variable.declaration().site(), value.expression(), value.in()));
   }
 
   private void read(Expression code, TypeSymbol in) {

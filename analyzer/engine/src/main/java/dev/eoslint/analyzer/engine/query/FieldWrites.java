@@ -216,30 +216,21 @@ public final class FieldWrites {
   /** Returns the expressions outside of construction that use a member of {@code owner}. */
   private Stream<Use> find(
       TypeSymbol owner, String member, Set<String> modifiers, Predicate<TypedExpression> isUse) {
-    List<TypeSymbol> inFile = owner.source().map(owner.project()::typesIn).orElse(List.of(owner));
-    Stream<MethodSymbol> near =
-        inFile.stream().flatMap(type -> type.declaredMethods(method -> method.mayMention(member)));
-    Stream<MethodSymbol> far =
-        Stream.of(owner)
-            .filter(any -> !modifiers.contains("private"))
-            .flatMap(type -> type.possibleUsersOf(member));
-    return Stream.concat(
-            inFile.stream()
-                .flatMap(
-                    type ->
-                        type.declaration()
-                            .initialValues()
-                            .flatMap(code -> partsOf(code, type, Optional.empty()))),
-            Stream.concat(near, far)
-                .distinct()
-                .flatMap(
-                    method ->
-                        partsOf(
-                            method.declaration().body().orElseThrow(),
-                            method.owner(),
-                            Optional.of(method.declaration()))))
+    Stream<TypeSymbol> types =
+        owner.filesThatMayUse(member, modifiers).stream()
+            .flatMap(file -> owner.project().typesIn(file).stream());
+    return (owner.source().isEmpty() ? Stream.concat(Stream.of(owner), types) : types)
+        .flatMap(type -> usesIn(type, member))
         .filter(
             use -> isUse.test(new TypedExpression(use.expression(), use.in())) && !constructs(use));
+  }
+
+  private static Stream<Use> usesIn(TypeSymbol type, String member) {
+    return Stream.concat(
+        type.declaration().initialValues().flatMap(code -> partsOf(code, type, Optional.empty())),
+        type.declaration().methods().stream()
+            .filter(method -> method.mayMention(member))
+            .flatMap(method -> partsOf(method.body().orElseThrow(), type, Optional.of(method))));
   }
 
   private static Stream<Use> partsOf(Statement code, TypeSymbol in, Optional<Method> method) {
@@ -292,12 +283,7 @@ public final class FieldWrites {
   }
 
   private static boolean isInFunction(Expression part, Statement code) {
-    return TreeWalk.find(Expression.class, code)
-        .anyMatch(
-            each ->
-                each.site().contains(part.site())
-                    && (each instanceof Expression.Lambda
-                        || (each instanceof Expression.Creation made && made.body().isPresent())));
+    return Syntax.inFunctionOf(code).test(part.site());
   }
 
   private boolean isOnlyUsedToFill(Use assignment) {
@@ -355,7 +341,9 @@ public final class FieldWrites {
    */
   private static boolean fillsNewObject(Expression member, Use use) {
     Optional<Variable> local =
-        localOf(member, use)
+        receiverOf(member)
+            .flatMap(holder -> new TypedExpression(holder, use.in()).local())
+            .map(LocalSymbol::declaration)
             .filter(
                 each ->
                     each.initialiser().filter(Expression.Creation.class::isInstance).isPresent());
@@ -379,13 +367,6 @@ public final class FieldWrites {
                 each.site().compareTo(member.site()) < 0
                     && new TypedExpression(each, use.in()).names(local.get()))
         .allMatch(each -> receivers.contains(each.site()) && !isInFunction(each, use.code()));
-  }
-
-  /** Returns the local variable that a member is taken from. */
-  private static Optional<Variable> localOf(Expression member, Use use) {
-    return receiverOf(member)
-        .flatMap(holder -> new TypedExpression(holder, use.in()).local())
-        .map(LocalSymbol::declaration);
   }
 
   private static Optional<Expression> receiverOf(Expression member) {

@@ -27,10 +27,10 @@ public final class LoopVariables {
   public LoopVariables(Statement.Loop loop, TypeSymbol in) {
     TreeWalk walk =
         new TreeWalk(
-            expression ->
-                expression
+            code ->
+                new TypedExpression(code, in)
                     .assigned()
-                    .flatMap(target -> new TypedExpression(target, in).local())
+                    .flatMap(TypedExpression::local)
                     .ifPresent(changed::add));
     walk.visit(loop.body());
     loop.updates().forEach(walk::visit);

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Reads code as if the helper methods of its own class were inlined, so that a syntactic check
@@ -114,14 +115,13 @@ public final class OwnHelpers {
   }
 
   private void visit(Statement code, Map<LocalSymbol, Expression.Lambda> functions, int depth) {
-    List<Site> deferred =
-        TreeWalk.find(Expression.Lambda.class, code).map(it -> it.body().site()).toList();
+    Predicate<Site> deferred = Syntax.inFunctionOf(code);
 
     TreeWalk.find(Statement.class, code)
-        .filter(each -> deferred.stream().noneMatch(body -> body.contains(each.site())))
+        .filter(each -> !deferred.test(each.site()))
         .forEach(statements::add);
     TreeWalk.find(Expression.Call.class, code)
-        .filter(call -> deferred.stream().noneMatch(body -> body.contains(call.site())))
+        .filter(call -> !deferred.test(call.site()))
         .forEach(call -> visit(call, functions, depth));
   }
 

@@ -116,15 +116,9 @@ public final class Regions {
     return found.computeIfAbsent(start, first -> new ArrayList<>());
   }
 
-  /** Returns the calls that {@code code} makes itself, without those of its lambdas and classes. */
   private static Stream<Expression.Call> callsIn(Statement code) {
-    List<Site> functions =
-        TreeWalk.find(Expression.class, code)
-            .flatMap(Regions::bodiesOf)
-            .map(Statement::site)
-            .toList();
-    return TreeWalk.find(Expression.Call.class, code)
-        .filter(call -> functions.stream().noneMatch(body -> body.contains(call.site())));
+    Predicate<Site> later = Syntax.inFunctionOf(code);
+    return TreeWalk.find(Expression.Call.class, code).filter(call -> !later.test(call.site()));
   }
 
   /** Returns the code of a lambda or an anonymous class. */

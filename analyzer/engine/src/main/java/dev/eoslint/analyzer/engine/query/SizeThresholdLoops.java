@@ -2,7 +2,6 @@ package dev.eoslint.analyzer.engine.query;
 
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -52,16 +51,11 @@ final class SizeThresholdLoops {
                 .isPresent();
     Set<Site> loops = new TreeSet<>();
     type.find(Statement.Loop.class)
-        .filter(loop -> isIt.test(loop.iterable()) && !canEndEarly(loop))
+        .filter(loop -> isIt.test(loop.iterable()) && !Syntax.mayEndEarly(loop))
         .forEach(loop -> loops.add(loop.site()));
     type.find(Expression.Call.class)
         .filter(call -> LibraryMethod.FOR_EACH.has(call.name()) && isIt.test(call.scope()))
         .forEach(call -> loops.add(call.site()));
     return loops;
-  }
-
-  private static boolean canEndEarly(Statement.Loop loop) {
-    return TreeWalk.find(Statement.class, loop.body())
-        .anyMatch(each -> each instanceof Statement.Break || each instanceof Statement.Return);
   }
 }

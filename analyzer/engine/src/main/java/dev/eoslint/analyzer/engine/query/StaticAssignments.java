@@ -105,13 +105,11 @@ public final class StaticAssignments {
     return staticBlocks(type.declaration()).anyMatch(block -> runsWith(place, block));
   }
 
-  /** A lambda or anonymous class, such as a shutdown hook, can run at any later time. */
+  /**
+   * Returns false for a place in a function, such as a shutdown hook, which can run at any time.
+   */
   private static boolean runsWith(Site place, Statement.Block code) {
-    return code.site().contains(place)
-        && TreeWalk.find(Expression.class, code)
-            .filter(
-                each -> each instanceof Expression.Lambda || each instanceof Expression.Creation)
-            .noneMatch(later -> later.site().contains(place));
+    return code.site().contains(place) && !Syntax.inFunctionOf(code).test(place);
   }
 
   private static Stream<Statement.Block> staticBlocks(TypeDeclaration type) {

@@ -95,7 +95,10 @@ public final class Syntax {
     Predicate<Optional<Expression>> isValue =
         code -> code.filter(it -> it.site().equals(value)).isPresent();
     return Stream.concat(
-        localsAround(value, frame).filter(it -> isValue.test(it.initialiser())).map(Variable::type),
+        methodAround(value, frame).stream()
+            .flatMap(method -> method.find(Variable.class))
+            .filter(it -> isValue.test(it.initialiser()))
+            .map(Variable::type),
         methodAround(value, frame).map(MethodSymbol::declaration).stream()
             .filter(
                 method ->
@@ -103,10 +106,6 @@ public final class Syntax {
                         && TreeWalk.find(Statement.Return.class, method)
                             .anyMatch(exit -> isValue.test(exit.value())))
             .map(Method::returnType));
-  }
-
-  private static Stream<Variable> localsAround(Site site, Frame frame) {
-    return methodAround(site, frame).stream().flatMap(method -> method.find(Variable.class));
   }
 
   /** Returns the method of {@code type} that holds {@code site}, whether or not it is running. */
@@ -252,5 +251,21 @@ public final class Syntax {
                         handler ->
                             handler.site().contains(site) || handler.body().site().contains(site)))
         .map(attempt -> attempt.body().site());
+  }
+
+  /** Returns the test of whether a place is in a lambda or an anonymous class of some code. */
+  public static Predicate<Site> inFunctionOf(Statement code) {
+    List<Site> bodies =
+        TreeWalk.find(Expression.class, code)
+            .flatMap(Regions::bodiesOf)
+            .map(Statement::site)
+            .toList();
+    return place -> bodies.stream().anyMatch(body -> body.contains(place));
+  }
+
+  /** Returns whether some code has a {@code break} or a {@code return}. */
+  public static boolean mayEndEarly(Statement loop) {
+    return TreeWalk.find(Statement.class, loop)
+        .anyMatch(each -> each instanceof Statement.Break || each instanceof Statement.Return);
   }
 }

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
+import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.CallStep;
@@ -24,13 +25,7 @@ import java.util.stream.Stream;
  * must have no means at all to make the threads take turns: no flag, permit, token or wait.
  */
 public final class ThreadOverlap {
-  private static final Set<String> POOLS =
-      Set.of(
-          "newFixedThreadPool",
-          "newCachedThreadPool",
-          "newWorkStealingPool",
-          "newScheduledThreadPool",
-          "newVirtualThreadPerTaskExecutor");
+  private static final Set<String> POOLS = ApiTables.names("pool-factories");
   private static final Set<String> SUBMITTING = Set.of("submit", "execute", "invokeAll");
 
   /** The calls that start or collect a task, and never wait for one. */

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.infra.workload;
 
+import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.source.Folders;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -12,21 +13,7 @@ import java.util.regex.Pattern;
  */
 public final class JavaCommand {
   /** The options that take the next word as their value. */
-  private static final Set<String> WITH_VALUE =
-      Set.of(
-          "-cp",
-          "-classpath",
-          "--class-path",
-          "-p",
-          "--module-path",
-          "--upgrade-module-path",
-          "--add-modules",
-          "--add-opens",
-          "--add-exports",
-          "--add-reads",
-          "--patch-module",
-          "--limit-modules",
-          "--enable-native-access");
+  private static final Set<String> WITH_VALUE = ApiTables.names("java-options-with-value");
 
   private static final Set<String> NAME_THE_PROGRAM = Set.of("-jar", "-m", "--module");
   private static final Pattern PROGRAM =

@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * The part of the suspect pass that finds bulk writes, as to Elasticsearch, which report failed
@@ -125,16 +124,11 @@ final class BulkWrites {
         project.filesContaining("afterBulk").stream()
             .filter(file -> !file.test())
             .flatMap(file -> project.typesIn(file).stream())
-            .flatMap(BulkWrites::withAnonymous)
+            .flatMap(TypeSymbol::withAnonymous)
             .filter(type -> !callbacksOf(type).isEmpty())
             .distinct()
             .toList();
     return all.stream().findFirst().filter(any -> all.size() == 1);
-  }
-
-  private static Stream<TypeSymbol> withAnonymous(TypeSymbol type) {
-    var made = type.find(Expression.Creation.class);
-    return Stream.concat(Stream.of(type), made.flatMap(it -> it.body().stream()).map(type::inner));
   }
 
   private static List<Method> callbacksOf(TypeSymbol listener) {

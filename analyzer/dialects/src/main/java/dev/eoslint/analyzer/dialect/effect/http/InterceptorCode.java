@@ -70,11 +70,9 @@ final class InterceptorCode {
     return mentioned || (collected && !type.declaration().annotations().isEmpty());
   }
 
+  /** Adds a type with its anonymous classes, in which a gRPC interceptor sets its headers. */
   private void addClass(TypeSymbol type) {
-    classes.add(type);
-    // gRPC interceptors set their headers in an anonymous forwarding call.
-    type.find(Expression.Creation.class)
-        .forEach(creation -> creation.body().map(type::inner).ifPresent(classes::add));
+    type.withAnonymous().forEach(classes::add);
   }
 
   private void findInline(TypeSymbol owner, Set<String> registrations) {

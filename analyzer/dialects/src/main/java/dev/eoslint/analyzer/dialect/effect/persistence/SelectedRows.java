@@ -5,11 +5,11 @@ import dev.eoslint.analyzer.dialect.effect.guard.Checks;
 import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.query.CallStack;
+import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.typestate.PathFact;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
-import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.knowledge.library.LibraryTypes;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.knowledge.names.Words;
@@ -92,7 +92,8 @@ record SelectedRows(Check query, RowsReturned extent, boolean keyed, boolean may
             .anyMatch(loop -> loop.conditions() == frame.conditions().size())
         && CallStack.around(assignment.site(), frame).stream()
             .map(CallStack.Enclosing::statement)
-            .noneMatch(statement -> statement instanceof Statement.Loop && mayEndEarly(statement))
+            .noneMatch(
+                statement -> statement instanceof Statement.Loop && Syntax.mayEndEarly(statement))
         && !calls(frame, CUTTING);
   }
 
@@ -100,10 +101,5 @@ record SelectedRows(Check query, RowsReturned extent, boolean keyed, boolean may
     return frame.entered().stream()
         .flatMap(method -> method.find(Expression.Call.class))
         .anyMatch(call -> names.contains(call.name()));
-  }
-
-  private static boolean mayEndEarly(Statement loop) {
-    return TreeWalk.find(Statement.class, loop)
-        .anyMatch(part -> part instanceof Statement.Break || part instanceof Statement.Return);
   }
 }

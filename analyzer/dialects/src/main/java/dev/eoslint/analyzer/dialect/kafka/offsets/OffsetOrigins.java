@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.dialect.kafka.offsets;
 import dev.eoslint.analyzer.engine.query.DataSlices;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import dev.eoslint.analyzer.symbols.TypedExpression;
@@ -11,16 +12,7 @@ import java.util.Set;
 
 /** Tells where a number in the code around one poll comes from: a record, or the end of the log. */
 final class OffsetOrigins {
-  private static final Set<String> QUERIES =
-      Set.of(
-          "beginningOffsets",
-          "committed",
-          "endOffsets",
-          "listOffsets",
-          "nextOffsets",
-          "offsetsForTimes",
-          "poll",
-          "position");
+  private static final Set<String> QUERIES = ApiTables.names("offset-queries");
 
   private final DataSlices slices;
   private final Site poll;

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.dialect.inject.SingletonBeans;
 import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
+import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.symbols.JavaProject;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -29,13 +30,7 @@ public final class BeanMethods {
           "com.google.inject.Provides",
           "dagger.Provides");
 
-  private static final Set<String> ONE =
-      Set.of(
-          "jakarta.enterprise.context.ApplicationScoped",
-          "javax.enterprise.context.ApplicationScoped",
-          "jakarta.inject.Singleton",
-          "javax.inject.Singleton",
-          "com.google.inject.Singleton");
+  private static final Set<String> ONE = ApiTables.names("single-instance-scopes");
 
   private static final List<String> MAKING = List.of("Bean", "Produces", "Provides");
 

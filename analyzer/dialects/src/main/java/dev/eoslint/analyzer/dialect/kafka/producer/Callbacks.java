@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.model.CallbackCall;
 import dev.eoslint.analyzer.model.Site;
 import java.util.List;
@@ -23,13 +24,7 @@ import java.util.function.Function;
  */
 public record Callbacks(FactCollector facts) {
 
-  private static final Set<String> WAITING =
-      Set.of(
-          "initTransactions",
-          "sendOffsetsToTransaction",
-          "commitTransaction",
-          "abortTransaction",
-          "flush");
+  private static final Set<String> WAITING = ApiTables.names("waiting-producer-methods");
 
   /**
    * Runs the callback of a send, later and on another thread.

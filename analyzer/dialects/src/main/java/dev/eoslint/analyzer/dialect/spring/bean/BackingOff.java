@@ -56,7 +56,10 @@ final class BackingOff {
   Match of(Bean bean) {
     return Stream.concat(
             bean.method().declaration().annotations().stream(),
-            owners(bean).flatMap(type -> type.declaration().annotations().stream()))
+            bean.method()
+                .owner()
+                .enclosing()
+                .flatMap(type -> type.declaration().annotations().stream()))
         .map(
             annotation ->
                 switch (annotation.simpleName()) {
@@ -90,10 +93,6 @@ final class BackingOff {
         .filter(each -> each.simpleName().equals(ON_MISSING_BEAN))
         .flatMap(condition -> wanted(condition, bean))
         .anyMatch(Optional.of(type.qualifiedName())::equals);
-  }
-
-  private static Stream<TypeSymbol> owners(Bean bean) {
-    return bean.method().owner().enclosing();
   }
 
   /** Returns the qualified types and the bean names that a condition asks for. */
@@ -213,7 +212,7 @@ final class BackingOff {
   }
 
   private static TypeSymbol outermost(Bean bean) {
-    return owners(bean).reduce((inner, outer) -> outer).orElseThrow();
+    return bean.method().owner().enclosing().reduce((inner, outer) -> outer).orElseThrow();
   }
 
   /** Returns whether a class asks to be configured {@code before} or {@code after} another one. */

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.dialect.spring.bean;
 
 import dev.eoslint.analyzer.dialect.inject.SingletonBeans;
 import dev.eoslint.analyzer.ir.Annotation;
+import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -16,30 +17,7 @@ import java.util.stream.Stream;
  */
 public final class Components {
   /** Annotations that are often left on a class, and that do not make it a component. */
-  private static final Set<String> NO_STEREOTYPES =
-      Set.of(
-          "Deprecated",
-          "SuppressWarnings",
-          "Profile",
-          "Import",
-          "Order",
-          "Primary",
-          "Lazy",
-          "PropertySource",
-          "EnableKafka",
-          "EnableKafkaStreams",
-          "EnableScheduling",
-          "KafkaListener",
-          "EnableTransactionManagement",
-          "EnableConfigurationProperties",
-          "Slf4j",
-          "Log4j2",
-          "RequiredArgsConstructor",
-          "AllArgsConstructor",
-          "NoArgsConstructor",
-          "Getter",
-          "Setter",
-          "Data");
+  private static final Set<String> NO_STEREOTYPES = ApiTables.names("no-stereotypes");
 
   private static final int MOST_HEIRS = 8;
 

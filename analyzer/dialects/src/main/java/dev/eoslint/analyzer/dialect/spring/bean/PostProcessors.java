@@ -76,16 +76,10 @@ public record PostProcessors(SpringBeans beans) {
     return Stream.concat(
             beans.typesMentioning("BeanPostProcessor").stream(),
             beans.ofType(TYPE).stream().flatMap(SpringBeans.Bean::createdTypes))
-        .flatMap(type -> Stream.concat(Stream.of(type), anonymousIn(type)))
+        .flatMap(TypeSymbol::withAnonymous)
         .flatMap(type -> CALLBACKS.stream().flatMap(name -> type.methods(name, 2).stream()))
         .filter(it -> it.declaration().site().library().isEmpty() || changesFactories(it))
         .distinct();
-  }
-
-  private static Stream<TypeSymbol> anonymousIn(TypeSymbol type) {
-    return type.find(Expression.Creation.class)
-        .flatMap(creation -> creation.body().stream())
-        .map(type::inner);
   }
 
   private Optional<SpringBeans.Bean> beanOf(TypeSymbol processor) {

@@ -43,11 +43,7 @@ public record UnreadSetup(JavaProject project) {
 
   /** Returns the type of the last receiver in a chain of calls that has a known type. */
   private static Optional<JavaType> receiverOf(TypedExpression code) {
-    return code.expression() instanceof Expression.Call call
-        ? call.scope()
-            .map(code::part)
-            .flatMap(receiver -> receiver.type().or(() -> receiverOf(receiver)))
-        : Optional.empty();
+    return code.receiver().flatMap(receiver -> receiver.type().or(() -> receiverOf(receiver)));
   }
 
   /** Returns false also for the JDK and Spring, which only pass on what other code has created. */

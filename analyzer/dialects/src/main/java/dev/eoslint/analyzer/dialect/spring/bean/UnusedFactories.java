@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.dialect.spring.bean;
 import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Method;
+import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.symbols.JavaProject;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -22,17 +23,7 @@ import java.util.Set;
  */
 final class UnusedFactories {
   /** Annotations that make no framework call a method. */
-  private static final Set<String> INERT =
-      Set.of(
-          "Bean",
-          "Deprecated",
-          "SuppressWarnings",
-          "Primary",
-          "Qualifier",
-          "Profile",
-          "Lazy",
-          "Scope",
-          "DependsOn");
+  private static final Set<String> INERT = ApiTables.names("inert-bean-annotations");
 
   private final SpringBeans beans;
   private final BootApplications applications;
