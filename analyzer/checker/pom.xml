@@ -29,7 +29,7 @@
           <configuration>
             <!-- Central requires Javadoc. That of JDK 17 fails on a link to a type in a record that it leaves out. -->
             <sourceFileIncludes>
-              <include>dev/eoslint/analyzer/checker/value/*.java</include>
+              <include>dev/eoslint/analyzer/checker/value/Val.java</include>
             </sourceFileIncludes>
           </configuration>
         </plugin>

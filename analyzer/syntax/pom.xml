@@ -37,7 +37,7 @@
           <configuration>
             <!-- Central requires Javadoc. That of JDK 17 fails on a link to a type in a record that it leaves out. -->
             <sourceFileIncludes>
-              <include>dev/eoslint/analyzer/kotlin/*.java</include>
+              <include>dev/eoslint/analyzer/kotlin/KotlinText.java</include>
             </sourceFileIncludes>
           </configuration>
         </plugin>
