@@ -54,15 +54,13 @@ final class FileSyntax {
   }
 
   private void expression(Expression expression) {
+    expression.methodName().ifPresent(name -> use(expression, name));
     if (expression instanceof Expression.Call call) {
-      use(call, call.name());
       for (Expression argument : call.arguments()) {
         if (argument instanceof Expression.Lambda lambda) {
           lambda.parameters().forEach(each -> callsByLambdaParameter.put(each.site(), call));
         }
       }
-    } else if (expression instanceof Expression.MethodReference reference) {
-      use(reference, reference.name());
     } else if (expression instanceof Expression.Creation creation) {
       TypeSymbol in = typeAround(creation.site());
       uses.add(new TypedExpression(creation, in));

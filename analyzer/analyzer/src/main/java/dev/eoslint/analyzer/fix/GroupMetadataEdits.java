@@ -83,7 +83,7 @@ record GroupMetadataEdits(JavaCode code, JavaImports imports) {
 
   private boolean isGroup(Expression value) {
     return value instanceof Expression.Literal
-        || (value.isCallOf("groupMetadata"))
+        || value.isCallOf("groupMetadata")
         || (value instanceof Expression.Creation creation
             && creation.type().simpleName().equals("ConsumerGroupMetadata"));
   }

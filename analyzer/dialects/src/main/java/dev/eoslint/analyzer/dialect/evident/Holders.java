@@ -43,12 +43,16 @@ record Holders(Function<TypedExpression, Value> values, BooleanSupplier takeStep
     }
     Optional<VariableSymbol> variable = object.variable();
     if (variable.isEmpty()) {
-      return expression instanceof Expression.Select field ? field.name() : "";
+      return unresolved(expression);
     }
     List<TypedExpression> assigned = valuesOf(variable.get());
     return assigned.isEmpty()
         ? variable.filter(Holders::hasSibling).map(own -> own.declaration().name()).orElse("")
         : assigned.stream().map(this::of).distinct().sorted().collect(Collectors.joining());
+  }
+
+  private static String unresolved(Expression name) {
+    return name instanceof Expression.Select field ? field.name() : "";
   }
 
   /** Returns the arguments of a parameter, or the value of a variable that is assigned once. */

@@ -138,7 +138,7 @@ final class JoinedTasks {
   }
 
   private static boolean isFuture(Expression receiver, Site start, Method method) {
-    if (receiver.site().contains(start) || (receiver.isCallOf("allOf"))) {
+    if (receiver.site().contains(start) || receiver.isCallOf("allOf")) {
       return true;
     } else if (receiver instanceof Expression.Call link) {
       return link.scope().filter(scope -> isFuture(scope, start, method)).isPresent();

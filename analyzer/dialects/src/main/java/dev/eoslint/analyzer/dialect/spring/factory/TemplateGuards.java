@@ -55,11 +55,7 @@ record TemplateGuards(SpringBeans beans) {
 
   private static Stream<Expression> uses(String method, TypeDeclaration type) {
     return TreeWalk.find(Expression.class, type)
-        .filter(
-            it ->
-                (it.isCallOf(method))
-                    || (it instanceof Expression.MethodReference reference
-                        && reference.name().equals(method)));
+        .filter(it -> it.methodName().filter(method::equals).isPresent());
   }
 
   /**
