@@ -168,8 +168,12 @@ public record TypedExpression(Expression expression, TypeSymbol in) {
                 || asked.symbol().filter(owner.lineage()::contains).isPresent()));
   }
 
-  /** Returns whether it has the name of a method and as many arguments, whatever its receiver. */
-  public boolean fits(Method method) {
+  /** Returns whether it calls a method of the same name as the one that it stands in. */
+  public boolean callsNamesake() {
+    return method().filter(own -> expression.isCallOf(own.declaration().name())).isPresent();
+  }
+
+  private boolean fits(Method method) {
     if (expression instanceof Expression.Call call) {
       return call.name().equals(method.name()) && method.accepts(call.arguments().size());
     }

@@ -151,7 +151,7 @@ final class SpanRun implements EvidentScope.Transaction {
             span.kind() == Span.Kind.BESIDE_SEND,
             leftOpen,
             (leftOpen || span.statements().isEmpty())
-                && span.method().part(span.call()).fits(span.method().declaration()),
+                && span.method().part(span.call()).callsNamesake(),
             execution < 0 ? unreached.get() : reach,
             span.statements().stream().map(Statement::site).toList(),
             span.sends()

@@ -97,7 +97,6 @@ public final class Interpreter {
   private final ReturnValueTracking followedResults = new ReturnValueTracking();
   private final StaticFields staticFields = new StaticFields(this);
   private final Assignments assignments = new Assignments(this);
-
   private final Map<Site, StatementScope> statementScopes = new HashMap<>();
   private final Thresholds thresholds = new Thresholds();
 

@@ -52,7 +52,6 @@ final class Statements {
     Expressions expressions = pass.expressions;
     if (statement instanceof Statement.Block block) {
       walkAll(block.statements(), scope);
-
     } else if (statement instanceof Statement.ExpressionStatement only) {
       expressions.drop(only.expression(), scope);
     } else if (statement instanceof Statement.LocalVariables locals) {

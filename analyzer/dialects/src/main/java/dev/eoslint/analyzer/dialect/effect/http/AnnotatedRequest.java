@@ -159,7 +159,6 @@ final class AnnotatedRequest {
       draft.identity(
           Scalars.concatenation(
               List.of(draft.identity().orElse(CallObjects.constant("")), argument)));
-
     } else {
       draft.parameter(CallObjects.constant(parameter.name()), argument);
     }

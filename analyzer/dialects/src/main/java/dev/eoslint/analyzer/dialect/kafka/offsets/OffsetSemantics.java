@@ -117,7 +117,6 @@ public record OffsetSemantics(FactCollector facts) {
     if (invocation.argument(0).filter(offset -> isOffsetOfRecord(offset, state)).isPresent()
         && !isSoughtAgain(invocation)) {
       state.setStatus(object, new OffsetTypestate.LastOffset(invocation.site()));
-
     } else if (invocation.argument(0).filter(offset -> skips(offset, state)).isPresent()) {
       state.setStatus(object, new OffsetTypestate.SkippingOffset(invocation.site()));
     }
