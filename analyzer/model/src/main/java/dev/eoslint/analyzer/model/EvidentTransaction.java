@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param site its begin, or the send that needs it
  * @param leftOpen whether its method leaves the commit to another
- * @param forwards whether that method is the begin of a wrapper, whose calls count as begins too
+ * @param forwards whether that method only passes a begin on, so that its calls count as begins
  * @param code its statements
  * @param effects those that are in no {@link TransactionScope}, as the producer was not followed
  */

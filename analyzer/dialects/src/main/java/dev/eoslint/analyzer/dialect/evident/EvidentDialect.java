@@ -155,11 +155,7 @@ public final class EvidentDialect implements Dialect {
       for (SpanRun run : runs) {
         Span span = run.span();
         if (isOwn.test(span.method())) {
-          run.result(
-                  helpers.leftOpen().stream()
-                      .anyMatch(begin -> begin.call().site().equals(span.call().site())),
-                  () -> whyUnreached(span))
-              .ifPresent(facts::see);
+          run.result(helpers.leavesOpen(span), () -> whyUnreached(span)).ifPresent(facts::see);
         }
         run.consumers().stream()
             .filter(consumer -> !inPipelines.contains(consumer.creation()))

@@ -59,6 +59,12 @@ final class ProtocolHelpers {
                         send -> senders.put(method, new ProducerStep(send, method.owner()))));
   }
 
+  /** Returns whether the method of a span returns with its transaction open. */
+  boolean leavesOpen(Span span) {
+    return openers.containsKey(span.method())
+        && beginBehind(span.call(), span.method().owner()).isPresent();
+  }
+
   /** Returns the begins whose methods return with the transaction open. */
   Collection<ProducerStep> leftOpen() {
     return openers.values();

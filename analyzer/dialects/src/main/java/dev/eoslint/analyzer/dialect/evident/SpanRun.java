@@ -150,8 +150,9 @@ final class SpanRun implements EvidentScope.Transaction {
             span.call().site(),
             span.kind() == Span.Kind.BESIDE_SEND,
             leftOpen,
-            (leftOpen || span.statements().isEmpty())
-                && span.method().part(span.call()).callsNamesake(),
+            span.method().part(span.call()).callsNamesake()
+                ? leftOpen || span.statements().isEmpty()
+                : leftOpen && !span.syntax().begins(span.call()),
             execution < 0 ? unreached.get() : reach,
             span.statements().stream().map(Statement::site).toList(),
             span.sends()
