@@ -569,6 +569,22 @@
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
           <version>3.6.4</version>
+          <executions>
+            <!-- It runs in the modules that give it a phase. See "desugared" in docs/internals/architecture.md. -->
+            <execution>
+              <id>desugar</id>
+              <goals>
+                <goal>java</goal>
+              </goals>
+              <configuration>
+                <classpathScope>test</classpathScope>
+                <mainClass>dev.eoslint.desugar.DesugarJar</mainClass>
+                <arguments>
+                  <argument>${project.build.directory}/${project.build.finalName}.jar</argument>
+                </arguments>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
       </plugins>
     </pluginManagement>

@@ -85,21 +85,9 @@
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
             <executions>
-              <!-- Only the packages where long runs spend their time, since each adds to the size of the jar. -->
               <execution>
                 <id>desugar</id>
-                <goals>
-                  <goal>java</goal>
-                </goals>
                 <phase>package</phase>
-                <configuration>
-                  <classpathScope>test</classpathScope>
-                  <mainClass>dev.eoslint.desugar.DesugarJar</mainClass>
-                  <arguments>
-                    <argument>${project.build.directory}/${project.build.finalName}.jar</argument>
-                    <argument>analyzer/(checker|dialect/kafka/typestate|engine|facts|ir|model|pipeline|symbols)/</argument>
-                  </arguments>
-                </configuration>
               </execution>
             </executions>
           </plugin>

@@ -18,6 +18,12 @@
       <groupId>dev.eoslint</groupId>
       <artifactId>eoslint-model</artifactId>
     </dependency>
+    <!-- Only the build needs it, and this scope keeps it from users. -->
+    <dependency>
+      <groupId>dev.eoslint</groupId>
+      <artifactId>eoslint-desugar</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -35,5 +41,17 @@
         </plugin>
       </plugins>
     </pluginManagement>
+    <plugins>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>desugar</id>
+            <phase>package</phase>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
   </build>
 </project>

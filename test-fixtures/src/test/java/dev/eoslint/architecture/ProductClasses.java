@@ -19,19 +19,19 @@ public final class ProductClasses {
   private ProductClasses() {}
 
   /**
-   * Takes the analyzer as the compiler has left it. In its desugared jars, ArchUnit cannot tell
-   * which method a lambda belongs to, and would skip the calls in it.
+   * Takes the analyzer and the rules as the compiler has left them. In their desugared jars,
+   * ArchUnit cannot tell which method a lambda belongs to, and would skip the calls in it.
    */
   private static List<Location> locations() {
     return Stream.concat(
-            Layers.NAMES.stream()
-                .map(layer -> Path.of("../analyzer", layer, "target/classes"))
+            Stream.concat(Layers.NAMES.stream().map("../analyzer/"::concat), Stream.of("../rules"))
+                .map(module -> Path.of(module, "target/classes"))
                 .map(classes -> Location.of(classes.toAbsolutePath().normalize())),
             Locations.ofPackage("dev.eoslint").stream()
                 .filter(
                     location ->
-                        Layers.NAMES.stream()
-                            .noneMatch(layer -> location.contains("/eoslint-" + layer + "-"))))
+                        Stream.concat(Layers.NAMES.stream(), Stream.of("rules"))
+                            .noneMatch(module -> location.contains("/eoslint-" + module + "-"))))
         .toList();
   }
 }

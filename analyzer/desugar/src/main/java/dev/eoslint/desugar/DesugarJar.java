@@ -9,7 +9,7 @@ import java.time.LocalDateTime;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.regex.Pattern;
+import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
@@ -18,9 +18,7 @@ import java.util.zip.ZipOutputStream;
 public final class DesugarJar {
   private DesugarJar() {}
 
-  /**
-   * Takes the path of the jar, and a regular expression for the paths of the packages to rewrite.
-   */
+  /** Takes the path of the jar. */
   public static void main(String[] arguments) throws IOException {
     Path jar = Path.of(arguments[0]);
     Map<String, byte[]> entries = new LinkedHashMap<>();
@@ -31,9 +29,7 @@ public final class DesugarJar {
         entries.put(entry.getName(), zip.getInputStream(entry).readAllBytes());
       }
     }
-    Map<String, byte[]> selected = new LinkedHashMap<>(entries);
-    selected.keySet().removeIf(Pattern.compile(arguments[1]).asPredicate().negate());
-    Map<String, byte[]> changed = ClassRewriter.of(selected);
+    Map<String, byte[]> changed = ClassRewriter.of(entries);
     // Maven keeps a jar whose classes are unchanged. Touching it would recompile all later modules.
     if (!changed.isEmpty()) {
       entries.putAll(changed);
@@ -46,6 +42,7 @@ public final class DesugarJar {
     Path draft = Path.of(jar + ".draft");
     try (ZipOutputStream out =
         new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(draft)))) {
+      out.setLevel(Deflater.BEST_COMPRESSION);
       for (Map.Entry<String, byte[]> file : entries.entrySet()) {
         ZipEntry entry = new ZipEntry(file.getKey());
         entry.setTimeLocal(time);

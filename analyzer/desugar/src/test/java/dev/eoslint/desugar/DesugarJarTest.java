@@ -43,7 +43,7 @@ final class DesugarJarTest {
 
   @Test
   void lambdasAndRecordsGiveTheResultsOfTheJdk() throws Exception {
-    desugar(jar, "desugar/");
+    desugar(jar);
 
     try (URLClassLoader loader = new URLClassLoader(new URL[] {jar.toUri().toURL()}, null)) {
       Object sample = loader.loadClass(Sample.class.getName()).getConstructor().newInstance();
@@ -52,11 +52,10 @@ final class DesugarJarTest {
   }
 
   @Test
-  void replacesDynamicCallsOnlyInTheGivenPackages() throws IOException {
-    desugar(jar, "other/");
+  void replacesDynamicCalls() throws IOException {
     assertThat(dynamicCalls()).contains("get", "apply", "equals", "hashCode");
 
-    desugar(jar, "desugar/");
+    desugar(jar);
     assertThat(dynamicCalls()).containsOnly("toString");
   }
 
@@ -64,25 +63,25 @@ final class DesugarJarTest {
   void sameJarGivesSameBytes() throws IOException {
     Path copy = Files.copy(jar, jar.resolveSibling("copy.jar"));
 
-    desugar(jar, "desugar/");
-    desugar(copy, "desugar/");
+    desugar(jar);
+    desugar(copy);
 
     assertThat(copy).hasSameBinaryContentAs(jar);
   }
 
   @Test
   void desugaredJarIsNotWrittenAgain() throws IOException {
-    desugar(jar, "desugar/");
+    desugar(jar);
     FileTime before = FileTime.fromMillis(1_000_000_000_000L);
     Files.setLastModifiedTime(jar, before);
 
-    desugar(jar, "desugar/");
+    desugar(jar);
 
     assertThat(Files.getLastModifiedTime(jar)).isEqualTo(before);
   }
 
-  private static void desugar(Path file, String packages) throws IOException {
-    DesugarJar.main(new String[] {file.toString(), packages});
+  private static void desugar(Path file) throws IOException {
+    DesugarJar.main(new String[] {file.toString()});
   }
 
   private List<String> dynamicCalls() throws IOException {

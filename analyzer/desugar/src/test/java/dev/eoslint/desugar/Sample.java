@@ -1,12 +1,15 @@
 package dev.eoslint.desugar;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Lambdas and records of each form, whose results must not change with desugaring. */
@@ -31,6 +34,7 @@ public final class Sample implements Supplier<List<Object>> {
   public List<Object> get() {
     List<Object> results = new ArrayList<>();
     addLambdas(results, 7L, 0.5, "text");
+    addConstants(results);
     addRecords(results);
     return results;
   }
@@ -59,6 +63,31 @@ public final class Sample implements Supplier<List<Object>> {
             unboxesResult.getAsLong(),
             total.get(),
             new Named() {}.greeting(text).get()));
+  }
+
+  private static void addConstants(List<Object> results) {
+    Supplier<List<String>> creates = ArrayList::new;
+    Function<String, StringBuilder> createsFrom = StringBuilder::new;
+    IntFunction<String[]> createsArray = String[]::new;
+    Predicate<String> isEmpty = String::isEmpty;
+    BiPredicate<String, String> starts = String::startsWith;
+    Comparator<String> byLength = (one, other) -> one.length() - other.length();
+    Named other = new Named() {};
+    Function<String, Supplier<String>> greets = other::greeting;
+    results.addAll(
+        List.of(
+            creates.get(),
+            createsFrom.andThen(StringBuilder::reverse).apply("ab").toString(),
+            createsArray.apply(2).length,
+            isEmpty.negate().test(""),
+            starts.negate().test("ab", "b"),
+            byLength.reversed().compare("a", "abc"),
+            greets.apply("you").get(),
+            constant().equals(constant())));
+  }
+
+  private static Runnable constant() {
+    return () -> {};
   }
 
   private static void addRecords(List<Object> results) {
