@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.analysis;
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.project.AnalysisUnit;
 import dev.eoslint.analyzer.project.AnalysisUnits;
+import dev.eoslint.analyzer.source.Progress;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.Workers;
 import java.util.ArrayList;
@@ -82,8 +83,9 @@ final class Scheduler {
 
   private UnitFacts run(UnitInputs inputs) {
     workspace.progress().checkCancelled();
-    UnitFacts facts = cache.analyse(inputs, workspace);
-    workspace.progress().moduleAnalyzed();
+    Progress progress = workspace.progress().inModule(inputs.unit().main().root());
+    UnitFacts facts = cache.analyse(inputs, workspace.telling(progress));
+    progress.moduleAnalyzed();
     return facts;
   }
 }

@@ -247,7 +247,7 @@ final class UnitAnalysis {
 
     interpreter.recordInto(() -> facts.trace().recording());
     sessions.forEach(session -> interpreter.enclose(session.statementScopes()));
-    interpreter.skipCalls(new ShallowListeners(facts, context.demand(), inDepth));
+    interpreter.skipCalls(new ShallowListeners(facts, project, context.demand(), inDepth));
     List<MethodSymbol> methods =
         entries.files().stream()
             .filter(own::contains)

@@ -7,21 +7,34 @@ import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceTree;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
  * Tells whether a file is part of an application whose in-house libraries or starters the run has
  * not read. A run with their jars may then report more in that file.
  */
-record UnreadLibraries(SourceTree sources, Modules modules, ClassPaths classPaths)
-    implements Predicate<String> {
+final class UnreadLibraries implements Predicate<String> {
+
+  private final SourceTree sources;
+  private final Modules modules;
+  private final ClassPaths classPaths;
+  private final Map<ApplicationModule, Boolean> lacking = new ConcurrentHashMap<>();
+
+  UnreadLibraries(SourceTree sources, Modules modules, ClassPaths classPaths) {
+    this.sources = sources;
+    this.modules = modules;
+    this.classPaths = classPaths;
+  }
+
   @Override
   public boolean test(String file) {
     ApplicationModule owner = modules.owning(file);
     return modules.applications().stream()
         .filter(application -> modules.partsOf(application).contains(owner))
-        .anyMatch(this::lacksJars);
+        .anyMatch(application -> lacking.computeIfAbsent(application, this::lacksJars));
   }
 
   private boolean lacksJars(ApplicationModule application) {

@@ -80,4 +80,21 @@ record Workspace(
         demand,
         receivers);
   }
+
+  Workspace telling(Progress listener) {
+    return new Workspace(
+        modules,
+        files,
+        configuration,
+        environment,
+        activeProfiles,
+        versions,
+        libraries,
+        dialects,
+        listener,
+        classPaths,
+        builtIn,
+        demand,
+        receivers);
+  }
 }

@@ -64,17 +64,19 @@ public final class ModelChecker {
    * calls.
    */
   public static Result check(Program program) {
-    return check(program, () -> {});
+    return check(program, SearchBudget.FULL, () -> {});
   }
 
   /**
    * Like {@link #check(Program)}; {@code checkpoint} precedes each run, and may throw to cancel.
    */
-  public static Result check(Program program, Runnable checkpoint) {
-    ScenarioRunner first = new ScenarioRunner(program, commitsEachCall(program), checkpoint);
+  public static Result check(Program program, SearchBudget budget, Runnable checkpoint) {
+    ScenarioRunner first =
+        new ScenarioRunner(program, commitsEachCall(program), budget, checkpoint);
     Result result = new ModelChecker(first, SMALLEST_CLASS).search();
     return first.needsMoreCalls()
-        ? new ModelChecker(new ScenarioRunner(program, false, checkpoint), SMALLEST_CLASS).search()
+        ? new ModelChecker(new ScenarioRunner(program, false, budget, checkpoint), SMALLEST_CLASS)
+            .search()
         : result;
   }
 

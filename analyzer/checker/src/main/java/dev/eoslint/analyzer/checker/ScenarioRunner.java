@@ -23,19 +23,11 @@ import java.util.Map;
  * nodes against the budget of the whole search.
  */
 final class ScenarioRunner {
-  /** The nodes that all runs of one pipeline may evaluate together. */
-  static final long BUDGET = 6_000_000;
-
-  /**
-   * The fields of objects and events of runs that it may visit besides. One node can lead to
-   * thousands of them.
-   */
-  static final long VISITS = 12_000_000;
-
   /** Up to this many, the search combines all routes with all faults. */
   private static final long CHEAP = 100_000;
 
   private final Program program;
+  private final SearchBudget budget;
   private final Runnable checkpoint;
   private final Map<Scenario, Run> runs = new HashMap<>();
   private final Map<Scenario, Outcomes> outcomes = new HashMap<>();
@@ -56,10 +48,11 @@ final class ScenarioRunner {
    * @param oneCall whether to give a listener only the records of one call
    */
   ScenarioRunner(Program program, boolean oneCall) {
-    this(program, oneCall, () -> {});
+    this(program, oneCall, SearchBudget.FULL, () -> {});
   }
 
-  ScenarioRunner(Program program, boolean oneCall, Runnable checkpoint) {
+  ScenarioRunner(Program program, boolean oneCall, SearchBudget budget, Runnable checkpoint) {
+    this.budget = budget;
     this.checkpoint = checkpoint;
     this.program = program;
     this.oneCall = oneCall;
@@ -246,7 +239,7 @@ final class ScenarioRunner {
   }
 
   boolean isSpent() {
-    return work() > BUDGET || visits > VISITS || tooLong || needsMoreCalls();
+    return work() > budget.nodes() || visits > budget.visits() || tooLong || needsMoreCalls();
   }
 
   boolean keepsRecord(Step step) {

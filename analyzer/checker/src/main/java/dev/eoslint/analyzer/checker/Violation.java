@@ -118,4 +118,13 @@ public record Violation(
       };
     }
   }
+
+  /**
+   * Returns whether it loses or repeats a send in a way that the sender is to blame for. A caller
+   * that tries again repeats the send, whatever the sender does.
+   */
+  public boolean harmsSendOfCaller() {
+    return isOfSend()
+        && (cause.loses() || (cause == Cause.RETRIED_IN_TRANSACTION && doubt.isEmpty()));
+  }
 }

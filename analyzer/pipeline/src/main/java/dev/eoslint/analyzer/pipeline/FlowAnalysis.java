@@ -4,7 +4,6 @@ import dev.eoslint.analyzer.checker.Result;
 import dev.eoslint.analyzer.dialect.effect.call.StoreSetup;
 import dev.eoslint.analyzer.dialect.spi.ClassPathHint;
 import dev.eoslint.analyzer.facts.BufferingSend;
-import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.FlowFact;
 import dev.eoslint.analyzer.facts.FlowFacts;
@@ -12,6 +11,7 @@ import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Demand;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.FlowTrait;
+import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Suspect;
 import dev.eoslint.analyzer.pipeline.call.CallDefaults;
@@ -35,7 +35,6 @@ import dev.eoslint.analyzer.pipeline.search.PreparedSearch;
 import dev.eoslint.analyzer.pipeline.search.Search;
 import dev.eoslint.analyzer.pipeline.search.SearchGrounds;
 import dev.eoslint.analyzer.pipeline.suspect.ShareLoops;
-import dev.eoslint.analyzer.pipeline.suspect.Suspects;
 import dev.eoslint.analyzer.pipeline.suspect.TrustedResults;
 import dev.eoslint.analyzer.source.Progress;
 import dev.eoslint.analyzer.source.RunCancelled;
@@ -47,7 +46,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Runs the delivery analysis for all pipelines ("flows") of one analysis unit. It divides the
@@ -90,59 +88,49 @@ record FlowAnalysis(
    */
   private void search(List<FlowCode> flows) {
     HazardGrounds hazards = new HazardGrounds(facts.hazards());
-    Map<FlowCode, Set<FlowTrait>> skipped = outsideDemand(flows);
+    Map<FlowCode, Set<FlowTrait>> traits = new HashMap<>();
+    if (!demand.equals(Demand.EVERYTHING)) {
+      flows.forEach(
+          code -> guarded(code, () -> traits.put(code, FlowTraits.of(code, Programs.of(code)))));
+    }
+    SearchPlan plan = new SearchPlan(demand, defaults, flows, traits);
     List<PreparedSearch> searches = new ArrayList<>();
     for (FlowCode code : flows) {
       code.reached().forEach(code.flow()::reaches);
       code.trace().givenUp().map(FlowFacts::givenUp).ifPresent(code.flow()::note);
-      guarded(code, () -> searches.add(prepare(code, skipped)));
+      guarded(code, () -> searches.add(plan.prepare(code)));
     }
     List<Supplier<List<Result>>> results = Workers.map(searches, 1, this::outcomeOf);
     for (int index = 0; index < searches.size(); index++) {
       PreparedSearch search = searches.get(index);
       Supplier<List<Result>> result = results.get(index);
-      guarded(search.code(), () -> complete(search, flows, result.get(), hazards));
+      guarded(search.code(), () -> complete(search, plan, flows, result.get(), hazards));
     }
+    listDeadBranches(searches, flows);
   }
 
   /**
-   * Returns the flows not to search, with their traits. A flow that shares an effect with a
-   * demanded one is searched too: a finding on that effect would otherwise cost a second run of the
-   * unit.
+   * Lists the dead branches of the searched flows. A run that asks for less shows them only as the
+   * assumptions of a guarantee, so it leaves out the pipelines that cannot get one.
    */
-  private Map<FlowCode, Set<FlowTrait>> outsideDemand(List<FlowCode> flows) {
-    if (demand.equals(Demand.EVERYTHING)) {
-      return Map.of();
-    }
-    Map<FlowCode, Set<FlowTrait>> outside = new HashMap<>();
-    flows.forEach(
-        code -> guarded(code, () -> outside.put(code, FlowTraits.of(code, Programs.of(code)))));
-    outside.entrySet().removeIf(it -> demand.includes(it.getKey().flow().entry(), it.getValue()));
-    if (flows.stream().anyMatch(code -> code.trace().isShallow())) {
-      // A skipped call hides its effects. Only the listener that ran it first shows that a finding
-      // there needs the second run, so it must stay unsearched.
-      return outside;
-    }
-    Set<Site> demanded =
+  private void listDeadBranches(List<PreparedSearch> searches, List<FlowCode> flows) {
+    Set<Site> wanted =
         flows.stream()
-            .filter(code -> !outside.containsKey(code))
-            .flatMap(FlowAnalysis::effectSites)
+            .map(FlowCode::flow)
+            .filter(flow -> demand.equals(Demand.EVERYTHING) || !isUndecided(flow))
+            .map(FlowFact::entry)
             .collect(Collectors.toSet());
-    outside.keySet().removeIf(code -> effectSites(code).anyMatch(demanded::contains));
-    return outside;
-  }
-
-  private static Stream<Site> effectSites(FlowCode code) {
-    return code.events(event -> event.isWork() && !event.isSend()).map(Event::site);
-  }
-
-  private static PreparedSearch prepare(FlowCode code, Map<FlowCode, Set<FlowTrait>> skipped) {
-    Set<FlowTrait> traits = skipped.get(code);
-    if (traits == null) {
-      return PreparedSearch.of(code, Programs.of(code));
+    for (PreparedSearch search : searches) {
+      FlowFact flow = search.code().flow();
+      if (!search.skipped() && wanted.contains(flow.entry())) {
+        guarded(search.code(), () -> DeadBranches.of(search, flows, defaults).forEach(flow::skips));
+      }
     }
-    code.flow().markNotSearched(traits);
-    return PreparedSearch.skipped(code);
+  }
+
+  private static boolean isUndecided(FlowFact flow) {
+    return flow.grounds().gaps().stream()
+        .anyMatch(gap -> gap.doubt() == Grounds.Doubt.LOSS_AND_DUPLICATE);
   }
 
   /**
@@ -167,6 +155,7 @@ record FlowAnalysis(
 
   /** Runs a search. Its fault is thrown only when the result is read, on the thread of the unit. */
   private Supplier<List<Result>> outcomeOf(PreparedSearch search) {
+    Progress.Activity activity = begin(search.code());
     try {
       List<Result> results = search.run(progress);
       return () -> results;
@@ -174,12 +163,19 @@ record FlowAnalysis(
       return () -> {
         throw fault;
       };
+    } finally {
+      activity.end();
     }
+  }
+
+  private Progress.Activity begin(FlowCode code) {
+    return progress.begin(code.flow().origin().name(), code.flow().entry());
   }
 
   /** A fault in one flow leaves the other flows and the findings of the unit as they are. */
   private void guarded(FlowCode code, Runnable step) {
     progress.checkCancelled();
+    Progress.Activity activity = begin(code);
     try {
       step.run();
     } catch (RunCancelled cancelled) {
@@ -191,19 +187,23 @@ record FlowAnalysis(
               CoverageGap.Kind.INTERNAL_ERROR,
               "The guarantee of this pipeline was not worked out because of %s.".formatted(fault),
               "Review it yourself until eoslint is fixed."));
+    } finally {
+      activity.end();
     }
   }
 
   private void complete(
-      PreparedSearch prepared, List<FlowCode> flows, List<Result> results, HazardGrounds hazards) {
+      PreparedSearch prepared,
+      SearchPlan plan,
+      List<FlowCode> flows,
+      List<Result> results,
+      HazardGrounds hazards) {
     Search search = Search.of(prepared, results, hazards, progress);
     FlowCode code = prepared.code();
     FlowFact flow = code.flow();
     if (!prepared.skipped()) {
-      new Decision(code, search, facts, flows)
-          .decide(Suspects.of(code, prepared.plans(), defaults));
+      new Decision(code, search, facts, flows).decide(plan.suspectsOf(prepared));
       code.trace().guesses().forEach(flow::guessed);
-      DeadBranches.of(prepared, flows, defaults).forEach(flow::skips);
     }
     new Outputs(code, search).find().forEach(flow::add);
     new Effects(code, search, facts.flows(), stores).addTo(flow);

@@ -102,6 +102,7 @@ final class EntryPointRunner {
   /** Code that the engine fails on leaves the rest of the application to be analysed. */
   private void guarded(Site site, String name, Runnable execution) {
     progress.checkCancelled();
+    Progress.Activity activity = progress.begin(name, site);
     try {
       execution.run();
     } catch (RunCancelled cancelled) {
@@ -112,6 +113,8 @@ final class EntryPointRunner {
               site,
               "The code that '%s' leads to was not followed to its end".formatted(name),
               fault));
+    } finally {
+      activity.end();
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.engine.interpreter;
 
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.exception.Exits;
 import dev.eoslint.analyzer.engine.exception.Thrown;
 import dev.eoslint.analyzer.engine.spi.SkipPolicy;
@@ -101,7 +102,7 @@ final class RepeatedCalls {
     Run earlier = ofUnit.getOrDefault(call, ofExecution.get(call));
     if (earlier == null) {
       return observe(call, arguments, at, body);
-    } else if (repeatedSteps < TOLERATED_STEPS || !isUneventful()) {
+    } else if (repeatedSteps < TOLERATED_STEPS || !staysUneventful(at.frame())) {
       return repeat(at, body);
     }
     policy.skipped();
@@ -110,8 +111,8 @@ final class RepeatedCalls {
     return Optional.of(result);
   }
 
-  private boolean isUneventful() {
-    uneventful = uneventful.or(() -> Optional.of(policy.isUneventful()));
+  private boolean staysUneventful(Frame caller) {
+    uneventful = uneventful.or(() -> Optional.of(policy.staysUneventful(caller)));
     return uneventful.orElseThrow();
   }
 

@@ -20,6 +20,11 @@ public interface SkipPolicy {
         public boolean isUneventful() {
           return false;
         }
+
+        @Override
+        public boolean staysUneventful(Frame caller) {
+          return false;
+        }
       };
 
   /** Returns whether the calls that {@code caller} makes may be skipped. */
@@ -30,7 +35,13 @@ public interface SkipPolicy {
 
   /**
    * Returns whether the current execution has so far done nothing that makes all its calls matter.
-   * Only then may it skip calls, or later executions skip its calls.
+   * Only then may later executions skip its calls.
    */
   boolean isUneventful();
+
+  /**
+   * Returns whether the same is likely to hold for the rest of the execution, which has got to
+   * {@code caller}. Only then may it skip calls.
+   */
+  boolean staysUneventful(Frame caller);
 }

@@ -155,11 +155,7 @@ public final class Decision {
       // The finding is at the insert.
       return false;
     } else if (code.onlyProduces()) {
-      // A caller that tries again repeats the send, whatever the sender does.
-      return violation.isOfSend()
-          && (violation.cause().loses()
-              || (violation.cause() == Cause.RETRIED_IN_TRANSACTION
-                  && violation.doubt().isEmpty()));
+      return violation.harmsSendOfCaller();
     }
     return violation.cause().loses()
         || (violation.doubt().isEmpty()

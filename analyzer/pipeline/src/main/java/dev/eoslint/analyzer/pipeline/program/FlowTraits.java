@@ -15,6 +15,7 @@ import dev.eoslint.analyzer.model.FlowTrait;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -79,6 +80,25 @@ public final class FlowTraits {
     return traits;
   }
 
+  /** Returns the methods that have made library calls, none of which gives a trait. */
+  static Set<MethodSymbol> methodsWithoutTrait(List<Trace> traces) {
+    Set<MethodSymbol> ran = new HashSet<>();
+    Set<MethodSymbol> withTrait = new HashSet<>();
+    for (Trace trace : traces) {
+      trace
+          .calls()
+          .all()
+          .forEach(
+              call ->
+                  call.frame().method().ifPresent((isLate(call, trace) ? withTrait : ran)::add));
+      trace.events().stream()
+          .filter(event -> isOfTransaction(event) || event.what() instanceof Event.ClientCall)
+          .forEach(event -> event.frame().method().ifPresent(withTrait::add));
+    }
+    ran.removeAll(withTrait);
+    return ran;
+  }
+
   private static Set<FlowTrait> ofConsumer(FlowFact flow) {
     boolean uncommitted =
         flow.consumer().stream()
@@ -99,7 +119,8 @@ public final class FlowTraits {
     return traits;
   }
 
-  private static boolean isOfTransaction(Event event) {
+  /** Returns whether an event lies in a Kafka transaction, or may. */
+  public static boolean isOfTransaction(Event event) {
     return !Transactions.around(event.frame()).kafka().isEmpty()
         || event.calls(
             "beginTransaction", "sendOffsetsToTransaction", "commitTransaction", "abortTransaction")

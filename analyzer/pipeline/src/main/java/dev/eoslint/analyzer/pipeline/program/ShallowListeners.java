@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.pipeline.program;
 
 import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.SkipPolicy;
 import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.facts.FactCollector;
@@ -9,8 +10,13 @@ import dev.eoslint.analyzer.facts.Trace;
 import dev.eoslint.analyzer.model.Demand;
 import dev.eoslint.analyzer.model.FlowTrait;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.source.Deferred;
+import dev.eoslint.analyzer.symbols.JavaProject;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -24,10 +30,14 @@ public final class ShallowListeners implements SkipPolicy {
   private final FactCollector facts;
   private final Demand demand;
   private final Set<Site> inDepth;
+  private final Deferred<TraitForecast> forecast;
   private final Map<Trace, Boolean> shallow = new HashMap<>();
 
   /** Takes the entries of the listeners that an earlier attempt has shown to need all calls. */
-  public ShallowListeners(FactCollector facts, Demand demand, Set<Site> inDepth) {
+  public ShallowListeners(
+      FactCollector facts, JavaProject project, Demand demand, Set<Site> inDepth) {
+    this.forecast =
+        new Deferred<>(() -> new TraitForecast(demand, facts.flows().advisers(), project));
     this.facts = facts;
     this.demand = demand;
     this.inDepth = Set.copyOf(inDepth);
@@ -79,6 +89,21 @@ public final class ShallowListeners implements SkipPolicy {
     Trace trace = facts.trace();
     return !callsClient(trace)
         && !matter(FlowTraits.ofCode(trace, facts.flows().advisers()), demand);
+  }
+
+  @Override
+  public boolean staysUneventful(Frame caller) {
+    // In an aspect, only the proxy of the listener has been entered.
+    List<MethodSymbol> running = new ArrayList<>(caller.entered());
+    facts
+        .flows()
+        .running()
+        .flatMap(
+            listener ->
+                Syntax.declaredAround(listener.origin().declaration(), running.get(0).owner()))
+        .ifPresent(running::add);
+    List<Trace> traces = facts.traces();
+    return isUneventful() && !forecast.get().matters(running, traces.subList(0, traces.size() - 1));
   }
 
   /** Rules that need no search still read what happens in a transaction. */

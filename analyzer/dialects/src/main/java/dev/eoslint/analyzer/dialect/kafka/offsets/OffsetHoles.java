@@ -5,13 +5,16 @@ import dev.eoslint.analyzer.engine.query.CallStack.Enclosing;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeParts;
 import dev.eoslint.analyzer.model.PollingFault;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import dev.eoslint.analyzer.symbols.TypedExpression;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -28,7 +31,12 @@ public final class OffsetHoles {
       Set.of("endOffsets", "listOffsets", "seek", "seekToEnd");
 
   private final FactCollector facts;
+  private final Set<List<Object>> visited = new HashSet<>();
+
+  /** Many call paths lead to one poll, and most differ only in code that has no offsets. */
   private final Set<List<Object>> inspected = new HashSet<>();
+
+  private final Map<TypeSymbol, Boolean> telling = new HashMap<>();
 
   public OffsetHoles(FactCollector facts) {
     this.facts = facts;
@@ -36,15 +44,17 @@ public final class OffsetHoles {
 
   /** Looks at the code around a poll of the consumer that is created at {@code consumer}. */
   public void inspect(Invocation poll, Site consumer) {
-    if (!inspected.add(List.of(poll.site(), consumer, poll.frame().path()))
+    if (!visited.add(List.of(poll.site(), consumer, poll.frame().path()))
         || !poll.frame().type().project().mentions(TELLING_CALLS.toArray(String[]::new))) {
       return;
     }
-    List<Enclosing> around = CallStack.around(poll.site(), poll.frame());
+    List<Enclosing> around = withOffsets(CallStack.around(poll.site(), poll.frame()));
+    List<Site> way = around.stream().map(level -> level.statement().site()).toList();
+    if (!inspected.add(List.of(poll.site(), consumer, way))) {
+      return;
+    }
     List<TypeSymbol> types = typesOf(around);
-    if (types.stream()
-        .flatMap(type -> type.find(Expression.Call.class))
-        .noneMatch(call -> TELLING_CALLS.contains(call.name()))) {
+    if (types.stream().noneMatch(this::isTelling)) {
       return;
     }
     OffsetOrigins origins = new OffsetOrigins(types, poll.site());
@@ -63,6 +73,27 @@ public final class OffsetHoles {
                 .filter(code -> seeksAfterRecord(code, origins))
                 .map(code -> fault(PollingFault.Kind.SEEKS_BEFORE_EACH_POLL, code, consumer)))
         .forEach(facts::see);
+  }
+
+  /**
+   * Returns the statements around a poll up to the outermost that is a loop, or whose method can
+   * reach a class that asks for offsets. The callers further out take no part in a hole.
+   */
+  private List<Enclosing> withOffsets(List<Enclosing> around) {
+    int end = around.size();
+    while (end > 1
+        && !(around.get(end - 1).statement() instanceof Statement.Loop)
+        && typesOf(around.subList(end - 1, end)).stream().noneMatch(this::isTelling)) {
+      end--;
+    }
+    return around.subList(0, end);
+  }
+
+  private boolean isTelling(TypeSymbol type) {
+    return telling.computeIfAbsent(
+        type,
+        first ->
+            type.find(Expression.Call.class).anyMatch(call -> TELLING_CALLS.contains(call.name())));
   }
 
   /** Returns the classes on the call stack, and those of their fields and parameters. */
