@@ -58,7 +58,7 @@ final class BaselineCommand implements Command {
     LintRequest request = new RequestReader(linter, surroundings).read(arguments);
     BaselineUpdate update;
     try (ProgressLine progress = ProgressLine.start(surroundings)) {
-      Checker checker = new Checker(linter.get(), request).withProgress(progress);
+      Checker checker = new Checker(linter.get(), request).withProgress(progress.listener());
       update = arguments.has(PRUNE) ? checker.pruneBaseline() : checker.acceptFindings();
     }
     new RunDetails(arguments, surroundings).ofVersions(update.result());

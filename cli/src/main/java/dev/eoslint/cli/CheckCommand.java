@@ -182,10 +182,11 @@ final class CheckCommand implements Command {
         ProgressLine.start(surroundings.writingTo(surroundings.out(), forProgress))) {
       result =
           new Checker(linter.get(), request)
-              .withProgress(progress)
+              .withProgress(progress.listener())
               .comparingVerdicts(choices.stream().anyMatch(it -> it.format().comparesVerdicts()))
               .run(comparison)
               .withFixesBuilt();
+      progress.finish(settings.minimumSeverity());
     }
     result = new RequireCompiledOption(arguments).over(result);
     run.discardIfUnrepeatable(result);

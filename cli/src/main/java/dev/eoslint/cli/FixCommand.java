@@ -83,7 +83,7 @@ final class FixCommand implements Command {
     boolean writes = !arguments.has(DIFF);
     FixOutcome outcome;
     try (ProgressLine progress = ProgressLine.start(surroundings)) {
-      outcome = writes ? fixer.fix(progress) : fixer.preview(progress);
+      outcome = writes ? fixer.fix(progress.listener()) : fixer.preview(progress.listener());
     }
     new RunDetails(arguments, surroundings).ofVersions(outcome.remaining());
     ExitCode exitCode =

@@ -19,8 +19,10 @@ import dev.eoslint.reports.ReportFiles;
 import dev.eoslint.reports.ReportFormat;
 import dev.eoslint.reports.ReportNotWritable;
 import dev.eoslint.reports.ReportOptions;
+import dev.eoslint.reports.RunProgress;
 import dev.eoslint.reports.StaleBaselineFailure;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -51,16 +53,27 @@ record GradleCheck(GradleValues values, Supplier<Linter> linter, Surroundings su
     String inputs = inputs(request);
     Comparison comparison =
         new Comparison(!values.isOn("noBaseline"), values.value("changedSince"));
-    LintResult result =
-        new Checker(linter.get(), request)
-            .comparingVerdicts(
-                Stream.concat(printed.stream(), files.values().stream())
-                    .anyMatch(ReportFormat::comparesVerdicts))
-            .run(comparison)
-            .withFixesBuilt();
-
-    new RunDetails(build.arguments(), surroundings).ofVersions(result);
+    RunProgress progress = new RunProgress(surroundings.nanoTime());
+    StatusFile status =
+        StatusFile.start(values.path("request").resolveSibling("status.txt"), progress);
+    LintResult result;
+    try {
+      result =
+          new Checker(linter.get(), request)
+              .withProgress(progress)
+              .comparingVerdicts(
+                  Stream.concat(printed.stream(), files.values().stream())
+                      .anyMatch(ReportFormat::comparesVerdicts))
+              .run(comparison)
+              .withFixesBuilt();
+    } finally {
+      status.stop();
+    }
     LintSettings settings = request.settings();
+    for (String line : progress.afterword(settings.minimumSeverity())) {
+      surroundings.err().write((line + "\n").getBytes(StandardCharsets.UTF_8));
+    }
+    new RunDetails(build.arguments(), surroundings).ofVersions(result);
     PrintedFindings log =
         new PrintedFindings(values.path("request").resolveSibling("printed.txt"), result.root());
     console(settings, Duration.ofNanos(System.nanoTime() - start))

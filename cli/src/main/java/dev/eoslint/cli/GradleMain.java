@@ -1,8 +1,6 @@
 package dev.eoslint.cli;
 
-import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.analyzer.source.Deferred;
-import dev.eoslint.rules.BuiltInRules;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -33,7 +31,7 @@ public final class GradleMain {
     Optional<String> failure =
         new GradleRun(
                 new GradleValues(List.of(Path.of(arguments[1]))),
-                new Deferred<>(() -> new Linter(BuiltInRules.ruleSet())),
+                new Deferred<>(Main::linter),
                 surroundings)
             .failure(arguments[0]);
     if (failure.isPresent()) {

@@ -32,7 +32,7 @@ public final class Main {
    * Loads the analyzer beside the reading of files; a reused result needs neither. What fails there
    * fails again, and is told, in the run.
    */
-  private static Linter linter() {
+  static Linter linter() {
     Linter linter = new Linter(BuiltInRules.ruleSet());
     Thread thread = new Thread(new FutureTask<>(linter::prepare, null), "eoslint-preparation");
     thread.setDaemon(true);

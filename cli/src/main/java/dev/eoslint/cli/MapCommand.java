@@ -92,7 +92,10 @@ record MapCommand(Supplier<Linter> linter, Surroundings surroundings) implements
     LintRequest request = read.withHome(ProjectFolders.of(read.inputs()).service());
     LintResult result;
     try (ProgressLine progress = ProgressLine.start(surroundings)) {
-      result = new Checker(linter.get(), request).withProgress(progress).run(Comparison.BASELINE);
+      result =
+          new Checker(linter.get(), request)
+              .withProgress(progress.listener())
+              .run(Comparison.BASELINE);
     }
     new RunDetails(arguments, surroundings).ofVersions(result);
     for (Notice failure : result.failures()) {

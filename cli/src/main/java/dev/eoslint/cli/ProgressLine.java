@@ -1,32 +1,32 @@
 package dev.eoslint.cli;
 
+import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.analyzer.source.Progress;
+import dev.eoslint.reports.RunProgress;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Timer;
 import java.util.TimerTask;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.LongSupplier;
 
 /**
  * Shows on standard error how far a long run is. A terminal gets one line that is redrawn and then
  * erased. A log gets a new line now and then, so that a slow job does not look stuck.
  */
-final class ProgressLine implements Progress, AutoCloseable {
+final class ProgressLine implements AutoCloseable {
 
   private static final Duration DELAY = Duration.ofSeconds(2);
   private static final Duration INTERVAL = Duration.ofMillis(250);
   private static final Duration DELAY_IN_LOG = Duration.ofSeconds(10);
   private static final Duration INTERVAL_IN_LOG = Duration.ofSeconds(30);
 
+  private static final int USUAL_COLUMNS = 80;
+
   private final PrintWriter err;
   private final boolean redraws;
-  private final LongSupplier nanoTime;
-  private final long start;
+  private final int columns;
+  private final RunProgress progress;
   private final Timer timer = new Timer("eoslint-progress", true);
-  private final AtomicInteger scheduled = new AtomicInteger();
-  private final AtomicInteger analyzed = new AtomicInteger();
   private Duration due;
   private int width;
   private boolean closed;
@@ -38,8 +38,8 @@ final class ProgressLine implements Progress, AutoCloseable {
         surroundings.terminal()
             && !surroundings.has(Variable.CI)
             && !"dumb".equals(surroundings.value(Variable.TERM));
-    this.nanoTime = surroundings.nanoTime();
-    this.start = nanoTime.getAsLong();
+    this.columns = surroundings.columns().orElse(USUAL_COLUMNS);
+    this.progress = new RunProgress(surroundings.nanoTime());
     this.due = redraws ? DELAY : DELAY_IN_LOG;
   }
 
@@ -57,32 +57,34 @@ final class ProgressLine implements Progress, AutoCloseable {
     return line;
   }
 
-  @Override
-  public void modulesScheduled(int count) {
-    scheduled.addAndGet(count);
-  }
-
-  @Override
-  public void moduleAnalyzed() {
-    analyzed.incrementAndGet();
+  /** Returns what the run must tell how far it is. */
+  Progress listener() {
+    return progress;
   }
 
   /** Shows the progress, if it is time to. */
   synchronized void draw() {
-    Duration elapsed = Duration.ofNanos(nanoTime.getAsLong() - start);
+    Duration elapsed = progress.elapsed();
     if (closed || elapsed.compareTo(due) < 0) {
       return;
     }
-    String step =
-        scheduled.get() == 0 ? "Reading files" : "Analyzing modules: " + analyzed + "/" + scheduled;
-    String text = step + " (" + elapsed.toSeconds() + " s)";
+    String text = "Analyzing (" + elapsed.toSeconds() + " s): " + progress.status();
     if (redraws) {
-      width = text.length();
-      err.append('\r').append(text).flush();
+      // A line that wraps cannot be redrawn, and a shorter one must cover the one before.
+      String shown = text.substring(0, Math.min(text.length(), columns - 1));
+      width = Math.max(width, shown.length());
+      err.append('\r').append(shown).append(" ".repeat(width - shown.length())).flush();
     } else {
       due = elapsed.plus(INTERVAL_IN_LOG);
       err.append(text).append('\n').flush();
     }
+  }
+
+  /** Erases the line and, after a long run, tells where the time has gone. */
+  synchronized void finish(Severity minimumSeverity) {
+    close();
+    progress.afterword(minimumSeverity).forEach(line -> err.append(line).append('\n'));
+    err.flush();
   }
 
   @Override
@@ -91,6 +93,7 @@ final class ProgressLine implements Progress, AutoCloseable {
     timer.cancel();
     if (width > 0) {
       err.append('\r').append(" ".repeat(width)).append('\r').flush();
+      width = 0;
     }
   }
 }

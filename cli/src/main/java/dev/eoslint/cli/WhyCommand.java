@@ -64,7 +64,10 @@ record WhyCommand(Supplier<Linter> linter, Surroundings surroundings) implements
     }
     LintResult result;
     try (ProgressLine progress = ProgressLine.start(surroundings)) {
-      result = new Checker(linter.get(), request).withProgress(progress).run(AskedPlace.COMPARISON);
+      result =
+          new Checker(linter.get(), request)
+              .withProgress(progress.listener())
+              .run(AskedPlace.COMPARISON);
     }
     new WhyReport(
             place.analyzedPath(request, result),

@@ -2,6 +2,7 @@ package dev.eoslint.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.eoslint.analyzer.model.Site;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -18,15 +19,25 @@ final class ProgressLineTest {
 
   private static final String LOG =
       """
-      Analyzing modules: 1/3 (10 s)
-      Analyzing modules: 1/3 (40 s)
-      Analyzing modules: 1/3 (75 s)
+      Analyzing (10 s): 1/3 modules done, now at Orders.on in 'orders'
+      Analyzing (40 s): 1/3 modules done, now at Orders.on in 'orders'
+      Analyzing (75 s): 1/3 modules done, now at Orders.on in 'orders'
       """;
 
   @Test
   void redrawsOneLineAndErasesIt() {
     assertThat(output(true, Map.of(), 5))
-        .isEqualTo("\rReading files (2 s)\rAnalyzing modules: 1/3 (5 s)\r" + " ".repeat(28) + "\r");
+        .isEqualTo(
+            "\rAnalyzing (2 s): reading files\rAnalyzing (5 s): 1/3 modules done, now at Orders.on in 'orders'\r"
+                + " ".repeat(63)
+                + "\r");
+  }
+
+  @Test
+  void lineFitsTheTerminal() {
+    assertThat(output(true, Map.of("COLUMNS", "50"), 5).split("\r", -1))
+        .contains("Analyzing (5 s): 1/3 modules done, now at Orders.")
+        .allMatch(drawn -> drawn.length() < 50);
   }
 
   @Test
@@ -67,8 +78,10 @@ final class ProgressLineTest {
         };
     try (line) {
       IntStream.of(1, 2).forEach(drawAt);
-      line.modulesScheduled(3);
-      line.moduleAnalyzed();
+      line.listener().modulesScheduled(3);
+      line.listener().inModule("billing").moduleAnalyzed();
+      var unused =
+          line.listener().inModule("orders").begin("Orders.on", Site.startOf("Orders.java"));
       IntStream.of(seconds).forEach(drawAt);
     }
     drawAt.accept(600);
