@@ -81,7 +81,7 @@
       </resource>
       <!-- The JVM of the analysis gets the options of the command's launcher. -->
       <resource>
-        <targetPath>dev/eoslint/maven</targetPath>
+        <targetPath>dev/eoslint/fork</targetPath>
         <directory>../cli/src/main/dist/lib</directory>
         <includes>
           <include>*.options</include>

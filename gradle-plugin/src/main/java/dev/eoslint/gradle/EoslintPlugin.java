@@ -121,6 +121,7 @@ public final class EoslintPlugin implements Plugin<Project> {
               task.setGroup(LifecycleBasePlugin.VERIFICATION_GROUP);
               task.usesService(turn);
               task.getTool().from(tool);
+              task.getCacheFolder().set(cacheFolder(project));
               task.getJvmArgs().convention(extension.getJvmArgs());
               task.getWorkingFolder().set(project.getLayout().getProjectDirectory());
               if (!(task instanceof ExplainTask)) {
@@ -184,11 +185,15 @@ public final class EoslintPlugin implements Plugin<Project> {
         .toList();
   }
 
+  private static File cacheFolder(Project project) {
+    return new File(project.getGradle().getGradleUserHomeDir(), "caches/eoslint");
+  }
+
   private static List<String> request(Project project, EoslintExtension extension) {
     Lines lines = new Lines();
     ExtensionLines.add(extension, lines);
     lines.add("reports", inBuildFolder(project, "reports/eoslint").get().getAsFile());
-    lines.add("cache", new File(project.getGradle().getGradleUserHomeDir(), "caches/eoslint"));
+    lines.add("cache", cacheFolder(project));
     lines.addAll("folders", ProjectDescription.folders(project));
     for (Project each : project.getRootProject().getAllprojects()) {
       lines.add("modules", description(each, MODULE).get().getAsFile());

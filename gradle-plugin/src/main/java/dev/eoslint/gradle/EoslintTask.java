@@ -1,11 +1,15 @@
 package dev.eoslint.gradle;
 
+import dev.eoslint.fork.ClassDataArchive;
+import dev.eoslint.fork.JvmOptions;
 import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,12 +29,6 @@ import org.gradle.work.DisableCachingByDefault;
 /** Runs eoslint in a JVM of its own. */
 @DisableCachingByDefault(because = "Only the analysis knows which files it reads.")
 public abstract class EoslintTask extends DefaultTask {
-  /** Runs are short: the fast compiler only. */
-  private static final List<String> JVM_OPTIONS =
-      List.of("-XX:TieredStopAtLevel=1", "-XX:-UsePerfData");
-
-  private static final String SERIAL_COLLECTOR = "-XX:+UseSerialGC";
-
   /** The jar of eoslint. */
   @Classpath
   public abstract ConfigurableFileCollection getTool();
@@ -51,6 +49,10 @@ public abstract class EoslintTask extends DefaultTask {
   @Internal
   public abstract DirectoryProperty getWorkingFolder();
 
+  /** The folder for the class-data archive of its JVM. The plugin sets it. */
+  @Internal
+  public abstract DirectoryProperty getCacheFolder();
+
   /** Starts the JVM. */
   @Inject
   @SuppressWarnings("JavaxInjectOnAbstractMethod") // Gradle implements it.
@@ -64,7 +66,9 @@ public abstract class EoslintTask extends DefaultTask {
   void run(String task) throws IOException {
     ByteArrayOutputStream output = new ByteArrayOutputStream();
     Optional<String> failure;
-    try (ProgressLog progress = new ProgressLog(getLogger())) {
+    Path status = getTemporaryDir().toPath().resolve("status.txt");
+    Files.deleteIfExists(status);
+    try (ProgressLog progress = new ProgressLog(getLogger(), status)) {
       progress.start();
       failure = fork(task, output);
     }
@@ -87,7 +91,14 @@ public abstract class EoslintTask extends DefaultTask {
     lines.add(Lines.line("request", request));
     Files.write(request, lines);
     Files.deleteIfExists(failure);
-    int exitCode = java(collector(), List.of(task, request, failure), output);
+    List<String> options = new ArrayList<>(collector());
+    ClassDataArchive archive = archiveFor(task);
+    options.addAll(archive.options());
+    int exitCode = java(options, List.of(task, request, failure), output);
+    if (exitCode == 0 || Files.exists(failure)) {
+      archive.keep(/* whole= */ true);
+    }
+    archive.discard();
     if (exitCode == 0) {
       return Optional.empty();
     }
@@ -103,21 +114,45 @@ public abstract class EoslintTask extends DefaultTask {
    * Returns the collector without threads, unless the user's options name another, with which Java
    * would not start. Only Java can tell, since options may be in the environment or in files.
    */
-  private List<String> collector() {
-    int exitCode =
-        java(List.of(SERIAL_COLLECTOR, "--dry-run"), List.of(), new ByteArrayOutputStream());
-    return exitCode == 0 ? List.of(SERIAL_COLLECTOR) : List.of();
+  private List<String> collector() throws IOException {
+    List<String> collector = JvmOptions.collector();
+    boolean alone =
+        getJvmArgs().get().isEmpty() && JvmOptions.inEnvironment(System.getenv()).isEmpty();
+    return alone || starts(collector) ? collector : List.of();
+  }
+
+  /** Returns the archive for a task. Only a check writes it, if its Java can. */
+  private ClassDataArchive archiveFor(String task) throws IOException {
+    if (!getCacheFolder().isPresent()) {
+      return ClassDataArchive.NONE;
+    }
+    ClassDataArchive.Launch launch =
+        new ClassDataArchive.Launch(
+            getCacheFolder().get().getAsFile().toPath(),
+            getTool().getFiles().stream().map(File::toPath).toList(),
+            getJvmArgs().get(),
+            System.getenv());
+    return ClassDataArchive.of(launch, task.equals("check"), Instant.now())
+        .ifAccepted(this::starts);
+  }
+
+  private boolean starts(List<String> options) throws IOException {
+    List<String> trial = new ArrayList<>(options);
+    trial.add("--dry-run");
+    return java(trial, List.of(), new ByteArrayOutputStream()) == 0;
   }
 
   /** Returns the exit code. */
-  private int java(List<String> options, List<Object> arguments, OutputStream output) {
+  private int java(List<String> options, List<Object> arguments, OutputStream output)
+      throws IOException {
+    List<String> general = JvmOptions.general();
     return getProcesses()
         .javaexec(
             jvm -> {
               jvm.setClasspath(getTool());
               jvm.getMainClass().set("dev.eoslint.cli.GradleMain");
               jvm.args(arguments);
-              jvm.jvmArgs(JVM_OPTIONS);
+              jvm.jvmArgs(general);
               jvm.jvmArgs(options);
               jvm.jvmArgs(getJvmArgs().get());
               jvm.setWorkingDir(getWorkingFolder().get().getAsFile());

@@ -1,5 +1,8 @@
 package dev.eoslint.gradle;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Timer;
 import java.util.TimerTask;
@@ -11,9 +14,12 @@ final class ProgressLog extends TimerTask implements AutoCloseable {
 
   private final Timer timer = new Timer("eoslint-progress", true);
   private final Logger logger;
+  private final Path status;
   private Duration waited = Duration.ZERO;
 
-  ProgressLog(Logger logger) {
+  /** Takes the file in which the JVM of the analysis says how far it is. */
+  ProgressLog(Logger logger, Path status) {
+    this.status = status;
     this.logger = logger;
   }
 
@@ -24,7 +30,17 @@ final class ProgressLog extends TimerTask implements AutoCloseable {
   @Override
   public void run() {
     waited = waited.plus(INTERVAL);
-    logger.lifecycle("eoslint is still analyzing ({} s)", waited.toSeconds());
+    logger.lifecycle("eoslint is still analyzing ({} s){}", waited.toSeconds(), status());
+  }
+
+  /** Returns the status after a colon; nothing for a task that tells none. */
+  private String status() {
+    try {
+      String text = Files.readString(status);
+      return text.isEmpty() ? "" : ": " + text;
+    } catch (IOException untold) {
+      return "";
+    }
   }
 
   @Override

@@ -2,16 +2,18 @@ package dev.eoslint.maven;
 
 import dev.eoslint.analyzer.source.path.DirectFileAccess;
 import dev.eoslint.analyzer.source.path.FileNames;
+import dev.eoslint.fork.ClassDataArchive;
+import dev.eoslint.fork.JvmOptions;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.maven.plugin.MojoExecutionException;
@@ -21,26 +23,39 @@ import org.apache.maven.plugin.MojoExecutionException;
  * launcher.
  *
  * @param userOptions the parameter {@code jvmArgs}, which wins over the other options
+ * @param cacheFolder where its class-data archive is kept; empty for none
  */
 @DirectFileAccess("The JVM that it starts notes its own inputs.")
-record AnalysisJvm(List<Path> classPath, List<String> userOptions) {
+record AnalysisJvm(List<Path> classPath, List<String> userOptions, Optional<Path> cacheFolder) {
 
-  private static final List<String> OPTION_VARIABLES =
-      List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
+  /** A JVM, whose standard error goes to its standard output, and the archive that it uses. */
+  record Started(Process process, ClassDataArchive archive) {}
 
-  /** Returns the process, whose standard error goes to its standard output. */
-  Process start(Path workingFolder) throws MojoExecutionException {
-    return start(new ProcessBuilder().directory(workingFolder.toFile()));
+  /**
+   * Starts the JVM.
+   *
+   * @param analyzes whether the result cache is expected to lack its result
+   */
+  Started start(Path workingFolder, boolean analyzes) throws MojoExecutionException {
+    return start(new ProcessBuilder().directory(workingFolder.toFile()), analyzes);
   }
 
-  /** Starts the process in the folder and with the environment of a builder. */
-  Process start(ProcessBuilder builder) throws MojoExecutionException {
+  /** Starts it in the folder and with the environment of a builder. */
+  Started start(ProcessBuilder builder, boolean analyzes) throws MojoExecutionException {
     builder.redirectErrorStream(true);
     try {
       // The class path can be longer than a command line on Windows.
       Path file = Files.createTempFile("eoslint-", ".args");
       try {
-        writeArguments(file, acceptedPreferences(builder, file));
+        List<String> preferences = acceptedPreferences(builder, file);
+        ClassDataArchive archive =
+            archiveFor(builder.environment(), analyzes)
+                .ifAccepted(
+                    sharing -> {
+                      writeArguments(file, preferences, sharing);
+                      return starts(builder, file);
+                    });
+        writeArguments(file, preferences, archive.options());
         Process process =
             builder
                 .command(java(), "@" + file, AnalysisMain.class.getName(), file.toString())
@@ -48,7 +63,7 @@ record AnalysisJvm(List<Path> classPath, List<String> userOptions) {
                 .start();
         // A JVM that rejects its options cannot delete the file itself.
         var unused = process.onExit().thenRun(file.toFile()::delete);
-        return process;
+        return new Started(process, archive);
       } catch (IOException failure) {
         Files.deleteIfExists(file);
         throw failure;
@@ -66,20 +81,26 @@ record AnalysisJvm(List<Path> classPath, List<String> userOptions) {
    * {@code -Xmx}. Only Java can tell, since options have many spellings and may be in files.
    */
   private List<String> acceptedPreferences(ProcessBuilder builder, Path file) throws IOException {
-    List<String> collector = launcherOptions("collector.options");
+    List<String> collector = JvmOptions.collector();
     List<String> heap = List.of("-Xmx" + (Runtime.getRuntime().maxMemory() >> 20) + "m");
     List<String> both = Stream.concat(collector.stream(), heap.stream()).toList();
-    if (userOptions.isEmpty()
-        && OPTION_VARIABLES.stream().noneMatch(builder.environment()::containsKey)) {
+    if (userOptions.isEmpty() && JvmOptions.inEnvironment(builder.environment()).isEmpty()) {
       return both;
     }
     for (List<String> preferences : List.of(both, heap, collector)) {
-      writeArguments(file, preferences);
+      writeArguments(file, preferences, List.of());
       if (starts(builder, file)) {
         return preferences;
       }
     }
     return List.of();
+  }
+
+  private ClassDataArchive archiveFor(Map<String, String> environment, boolean analyzes) {
+    return cacheFolder
+        .map(folder -> new ClassDataArchive.Launch(folder, classPath, userOptions, environment))
+        .map(launch -> ClassDataArchive.of(launch, analyzes, Instant.now()))
+        .orElse(ClassDataArchive.NONE);
   }
 
   private static boolean starts(ProcessBuilder builder, Path file) throws IOException {
@@ -99,21 +120,13 @@ record AnalysisJvm(List<Path> classPath, List<String> userOptions) {
     return Path.of(System.getProperty("java.home"), "bin", "java").toString();
   }
 
-  private static List<String> launcherOptions(String name) throws IOException {
-    try (InputStream in = AnalysisJvm.class.getResourceAsStream(name)) {
-      return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8)
-          .lines()
-          .filter(line -> line.startsWith("-"))
-          .toList();
-    }
-  }
-
   /** Java reads the file in the charset of the system. */
-  private void writeArguments(Path file, List<String> preferences) throws IOException {
+  private void writeArguments(Path file, List<String> preferences, List<String> sharing)
+      throws IOException {
     String path =
         classPath.stream().map(FileNames::toString).collect(Collectors.joining(File.pathSeparator));
     String arguments =
-        Stream.of(launcherOptions("jvm.options"), preferences, userOptions, List.of("-cp", path))
+        Stream.of(JvmOptions.general(), preferences, sharing, userOptions, List.of("-cp", path))
             .flatMap(List::stream)
             .map(argument -> '"' + argument.replace("\\", "\\\\").replace("\"", "\\\"") + "\"\n")
             .collect(Collectors.joining());

@@ -1,16 +1,19 @@
 package dev.eoslint.maven;
 
 import dev.eoslint.maven.Messages.Order;
+import dev.eoslint.reports.RunProgress;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 
 /**
@@ -18,6 +21,8 @@ import java.util.concurrent.LinkedBlockingQueue;
  * analysis. The system closes that pipe however Maven ends, even by {@code kill -9}.
  */
 public final class AnalysisMain {
+
+  private static final Duration STATUS_INTERVAL = Duration.ofSeconds(2);
 
   private AnalysisMain() {}
 
@@ -28,6 +33,9 @@ public final class AnalysisMain {
    */
   public static void main(String[] arguments)
       throws IOException, InterruptedException, ExecutionException {
+    // Maven is still resolving the class path. What fails here fails again, and is told, in the
+    // run.
+    Daemons.of(new FutureTask<>(Analyzer::prepare, null)).start();
     Files.deleteIfExists(Path.of(arguments[0]));
     BlockingQueue<Object> requests = new LinkedBlockingQueue<>();
     CompletionService<Void> threads =
@@ -42,12 +50,36 @@ public final class AnalysisMain {
         threads.submit(
             () -> {
               OutputStream out = new FileOutputStream(FileDescriptor.out);
-              OrderedAnalysis analysis = OrderedAnalysis.run((Order) requests.take());
+              Order order = (Order) requests.take();
+              RunProgress progress = new RunProgress(System::nanoTime);
+              Daemons.of(() -> tellStatus(progress, out)).start();
+              OrderedAnalysis analysis = OrderedAnalysis.run(order, progress, System.out::println);
               while (true) {
-                MessageLines.write(analysis.answer(requests.take()), out);
+                send(analysis.answer(requests.take()), out);
               }
             });
     // The first thread to end, with the input or by a fault, ends the JVM.
     threads.take().get();
+  }
+
+  /** Sends the status whenever it has changed, until the JVM ends. */
+  private static void tellStatus(RunProgress progress, OutputStream out) {
+    try {
+      for (String told = ""; ; ) {
+        Thread.sleep(STATUS_INTERVAL.toMillis());
+        String status = progress.status();
+        if (!status.equals(told)) {
+          send(new Messages.Status(status), out);
+          told = status;
+        }
+      }
+    } catch (IOException | InterruptedException ended) {
+      // Nobody waits for the analysis any more.
+    }
+  }
+
+  /** The lines of two messages must not mix. */
+  private static synchronized void send(Record message, OutputStream out) throws IOException {
+    MessageLines.write(message, out);
   }
 }

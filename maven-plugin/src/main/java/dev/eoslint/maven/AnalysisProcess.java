@@ -1,5 +1,6 @@
 package dev.eoslint.maven;
 
+import dev.eoslint.fork.ClassDataArchive;
 import dev.eoslint.maven.Messages.Collect;
 import dev.eoslint.maven.Messages.Collected;
 import dev.eoslint.maven.Messages.Order;
@@ -22,9 +23,11 @@ import org.apache.maven.plugin.logging.Log;
 final class AnalysisProcess implements Outputs {
 
   private static final int SECONDS_TO_END = 5;
+  private static final int SECONDS_TO_ARCHIVE = 60;
   private static final int LINES_OF_REASON = 20;
 
   private final Process process;
+  private final ClassDataArchive archive;
   private final Log log;
 
   /** A large order fills the pipe, and the build must not wait until the JVM is up and reads. */
@@ -36,12 +39,21 @@ final class AnalysisProcess implements Outputs {
   private final BlockingQueue<String> printed = new LinkedBlockingQueue<>();
   private Optional<String> death = Optional.empty();
 
-  /** Has a process, whose standard error goes to its standard output, begin with an order. */
-  AnalysisProcess(Process process, Order order, Log log) {
-    this.process = process;
+  private volatile String status = "starting";
+  private boolean analyzed;
+
+  /** Connects to a JVM, which prepares itself until it gets its order. */
+  AnalysisProcess(AnalysisJvm.Started jvm, Log log) {
+    this.process = jvm.process();
+    this.archive = jvm.archive();
     this.log = log;
     Daemons.of(this::receive).start();
+  }
+
+  /** Has the JVM begin with an order, and returns this. */
+  AnalysisProcess given(Order order) {
     send(order);
+    return this;
   }
 
   /** Waits for an early analysis, and tells whether its result still holds. */
@@ -56,7 +68,9 @@ final class AnalysisProcess implements Outputs {
       throw failure.toException();
     }
     try {
-      return ((Rendered) answer).decode();
+      Transcript rendered = ((Rendered) answer).decode();
+      analyzed = true;
+      return rendered;
     } catch (IOException damaged) {
       throw Analyzer.fault(damaged);
     }
@@ -67,20 +81,29 @@ final class AnalysisProcess implements Outputs {
     return false;
   }
 
-  /** Ends the process. It first gets time to delete its temporary files. */
+  /**
+   * Ends the process. It first gets time to delete its temporary files, and to write its archive.
+   */
   @Override
   public void end() {
-    if (!sender.isShutdown()) {
-      sender.execute(this::closeInput);
-      sender.shutdown();
+    if (sender.isShutdown()) {
+      return;
     }
+    sender.execute(this::closeInput);
+    sender.shutdown();
+    boolean archives = analyzed && archive.isWritten();
     try {
-      if (!process.waitFor(SECONDS_TO_END, TimeUnit.SECONDS)) {
+      if (!process.waitFor(archives ? SECONDS_TO_ARCHIVE : SECONDS_TO_END, TimeUnit.SECONDS)) {
         process.destroyForcibly();
+      }
+      if (archives) {
+        archive.keep(/* whole= */ !process.isAlive() && process.exitValue() == 0);
       }
     } catch (InterruptedException interrupted) {
       process.destroyForcibly();
       Thread.currentThread().interrupt();
+    } finally {
+      archive.discard();
     }
   }
 
@@ -88,7 +111,7 @@ final class AnalysisProcess implements Outputs {
     try {
       if (death.isEmpty()) {
         send(request);
-        Optional<Object> answer = LoggedWait.until(answers::poll, log);
+        Optional<Object> answer = LoggedWait.until(answers::poll, () -> status, log);
         if (answer.isPresent()) {
           takePrinted().forEach(log::info);
           return answer.get();
@@ -152,12 +175,19 @@ final class AnalysisProcess implements Outputs {
 
   private void receive() {
     try {
-      MessageLines.read(
-          process.getInputStream(), answer -> answers.add(Optional.of(answer)), printed::add);
+      MessageLines.read(process.getInputStream(), this::take, printed::add);
     } catch (IOException | RuntimeException unreadable) {
       printed.add(unreadable.toString());
     } finally {
       answers.add(Optional.empty());
+    }
+  }
+
+  private void take(Object message) {
+    if (message instanceof Messages.Status latest) {
+      status = latest.text();
+    } else {
+      answers.add(Optional.of(message));
     }
   }
 }

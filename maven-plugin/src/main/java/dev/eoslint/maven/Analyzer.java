@@ -63,25 +63,31 @@ final class Analyzer {
    *
    * @throws MojoExecutionException when the settings are wrong or eoslint fails
    */
-  BuildAnalysis analyze(AnalysisOptions options) throws MojoExecutionException {
-    return analyze(request(options), options);
+  BuildAnalysis analyze(AnalysisOptions options, Progress progress) throws MojoExecutionException {
+    return analyze(request(options), options, progress);
+  }
+
+  /** Loads what every analysis needs, so that one which begins later ends sooner. */
+  static void prepare() {
+    new Linter(BuiltInRules.ruleSet()).prepare();
   }
 
   /**
-   * Like {@link #analyze(AnalysisOptions)}, with the ids and paths that the map of this build has,
-   * whichever files it keeps.
+   * Like {@link #analyze(AnalysisOptions, Progress)}, with the ids and paths that the map of this
+   * build has, whichever files it keeps.
    */
   BuildAnalysis map(AnalysisOptions options) throws MojoExecutionException {
-    return analyze(request(options).forVerdicts().withHome(folders().service()), options);
+    return analyze(
+        request(options).forVerdicts().withHome(folders().service()), options, Progress.NONE);
   }
 
-  private BuildAnalysis analyze(LintRequest request, AnalysisOptions options)
+  private BuildAnalysis analyze(LintRequest request, AnalysisOptions options, Progress progress)
       throws MojoExecutionException {
     long start = System.nanoTime();
     LintResult result =
         run(
             request,
-            each -> checker(each).run(options.comparison()).withFixesBuilt(),
+            each -> checker(each).withProgress(progress).run(options.comparison()).withFixesBuilt(),
             Function.identity());
     return new BuildAnalysis(
         result, reactor, request.settings(), Duration.ofNanos(System.nanoTime() - start));

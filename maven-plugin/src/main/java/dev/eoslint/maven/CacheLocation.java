@@ -1,5 +1,6 @@
 package dev.eoslint.maven;
 
+import dev.eoslint.analyzer.source.path.Disk;
 import dev.eoslint.reports.cache.ResultCache;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,5 +18,10 @@ record CacheLocation(Optional<Path> folder, List<Path> pluginJars) {
 
   ResultCache open() {
     return folder.map(path -> ResultCache.in(path, pluginJars)).orElse(ResultCache.OFF);
+  }
+
+  /** Returns whether it is certain that no result is there, as in a CI job that keeps no cache. */
+  boolean isEmpty() {
+    return folder.filter(Disk::exists).isEmpty();
   }
 }

@@ -1,5 +1,6 @@
 package dev.eoslint.maven;
 
+import dev.eoslint.reports.cache.CachedRun;
 import dev.eoslint.reports.cache.ResultCache;
 import java.nio.file.Path;
 import org.apache.maven.plugin.MojoExecutionException;
@@ -26,5 +27,24 @@ record CheckInputs(
         settings,
         settings.readLibraries() ? libraries.addedTo(reactor.resolved()) : reactor.resolved(),
         libraries.cache());
+  }
+
+  /**
+   * Returns the run of the analysis with these inputs and a class path, as {@link
+   * CheckJob#classPaths} has it.
+   */
+  CachedRun runIn(ResultCache cache, String classPaths) {
+    return cache.run(this, classPaths);
+  }
+
+  /**
+   * Returns whether a run has its result. Every check asks for the log of the first module that
+   * reports.
+   */
+  boolean hasResultIn(CachedRun run) {
+    return reactor
+        .firstReporter()
+        .flatMap(module -> run.find(new GoalOutput.Findings(module.id())))
+        .isPresent();
   }
 }

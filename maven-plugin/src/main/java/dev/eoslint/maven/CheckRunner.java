@@ -1,6 +1,7 @@
 package dev.eoslint.maven;
 
 import dev.eoslint.maven.Messages.Order;
+import dev.eoslint.reports.RunProgress;
 import dev.eoslint.reports.cache.CachedRun;
 import dev.eoslint.reports.cache.ResultCache;
 import java.util.Optional;
@@ -24,13 +25,17 @@ record CheckRunner(Build build, CacheLocation cache, Optional<AnalysisJvm> jvm, 
       }
       ResultCache results = cache.open();
       DownloadMark downloaded = new DownloadMark(results.run(options, build.dependencyHashes()));
+      StandbyJvm standby = new StandbyJvm(jvm.get(), build, log);
       FutureTask<EarlyAnalysis> begun =
           new FutureTask<>(
               () -> {
-                CheckJob job = job(options, results);
+                CheckJob job = job(options, results, Optional.of(standby));
                 downloaded.setIfComplete(job.modules());
                 return new EarlyAnalysis(
-                    job, launch(jvm.get(), new Order(job, cache, /* early= */ true)));
+                    job,
+                    standby
+                        .get(/* analyzes= */ false)
+                        .given(new Order(job, cache, /* early= */ true)));
               });
       early.add(options, begun);
       // A process that starts after the end of a short build would be left behind.
@@ -47,27 +52,35 @@ record CheckRunner(Build build, CacheLocation cache, Optional<AnalysisJvm> jvm, 
   /** Returns the check, with the early analysis if its result still holds. */
   BuildCheck check(AnalysisOptions options) throws MojoExecutionException {
     Optional<EarlyAnalysis> begun = new EarlyAnalyses(build.shared()).take(options, log);
+    Optional<StandbyJvm> standby = jvm.map(java -> new StandbyJvm(java, build, log));
+    Optional<StandbyJvm> ahead = standby.filter(any -> begun.isEmpty());
+    if (cache.isEmpty()) {
+      ahead.ifPresent(each -> each.startUnless(() -> false));
+    }
     ResultCache results = cache.open();
-    CheckJob job = job(options, results);
+    CheckJob job = job(options, results, ahead);
     Optional<Outputs> early = begun.isPresent() ? begun.get().collect(job, log) : Optional.empty();
-    return job.checkWith(early.orElseGet(() -> onDemand(job, job.runIn(results))));
+    return job.checkWith(early.orElseGet(() -> onDemand(job, job.runIn(results), standby)));
   }
 
-  private Outputs onDemand(CheckJob job, CachedRun run) {
-    return jvm.isEmpty()
-        ? job.localOutputs(run)
-        : new ForkedOutputs(
-            run, () -> launch(jvm.get(), new Order(job, cache, /* early= */ false)));
+  private Outputs onDemand(CheckJob job, CachedRun run, Optional<StandbyJvm> standby) {
+    if (standby.isPresent()) {
+      Order order = new Order(job, cache, /* early= */ false);
+      return new ForkedOutputs(run, () -> standby.get().get(/* analyzes= */ true).given(order));
+    }
+    RunProgress progress = new RunProgress(System::nanoTime);
+    return new LoggedOutputs(job.localOutputs(run, progress, log::info), progress, log);
   }
 
-  private CheckJob job(AnalysisOptions options, ResultCache results) throws MojoExecutionException {
-    return new CheckInputs(build.reactor(), build.startFolder(), options, build.mavenVersion())
-        .complete(build.libraries(), results);
-  }
-
-  private AnalysisProcess launch(AnalysisJvm java, Order order) throws MojoExecutionException {
-    AnalysisProcess process = new AnalysisProcess(java.start(build.startFolder()), order, log);
-    build.end().add(process::end);
-    return process;
+  /** Returns the job. While Maven resolves its jars, {@code ahead} starts if an analysis is due. */
+  private CheckJob job(AnalysisOptions options, ResultCache results, Optional<StandbyJvm> ahead)
+      throws MojoExecutionException {
+    CheckInputs inputs =
+        new CheckInputs(build.reactor(), build.startFolder(), options, build.mavenVersion());
+    LastClassPaths last = new LastClassPaths(results, inputs);
+    ahead.ifPresent(standby -> standby.startUnless(last::promiseResult));
+    CheckJob job = inputs.complete(build.libraries(), results);
+    last.note(job);
+    return job;
   }
 }

@@ -95,10 +95,13 @@ public abstract class GateMojo extends AnalysisMojo {
     // Maven passes null for an empty element.
     List<String> options =
         jvmArgs.stream().filter(it -> it != null && !it.isBlank()).map(String::strip).toList();
+    CacheLocation cache = build.resultCache();
     return new CheckRunner(
         build,
-        noCache ? CacheLocation.OFF : build.resultCache(),
-        classPath.isEmpty() ? Optional.empty() : Optional.of(new AnalysisJvm(classPath, options)),
+        noCache ? CacheLocation.OFF : cache,
+        classPath.isEmpty()
+            ? Optional.empty()
+            : Optional.of(new AnalysisJvm(classPath, options, cache.folder())),
         getLog());
   }
 }

@@ -54,9 +54,12 @@ final class LocalOutputs implements Outputs {
   static Transcript findOrMake(CachedRun run, Object name, Callable<Transcript> work)
       throws MojoExecutionException {
     Optional<Transcript> earlier = run.find(name);
-    if (earlier.isPresent()) {
-      return earlier.get();
-    }
+    return earlier.isPresent() ? earlier.get() : make(run, name, work);
+  }
+
+  /** Has {@code work} make the output of this name, and stores it. */
+  static Transcript make(CachedRun run, Object name, Callable<Transcript> work)
+      throws MojoExecutionException {
     Transcript made = recorded(run, work);
     run.store(name, made);
     return made;

@@ -2,6 +2,7 @@ package dev.eoslint.maven;
 
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.apache.maven.plugin.logging.Log;
 import org.jspecify.annotations.Nullable;
 
@@ -20,14 +21,18 @@ final class LoggedWait {
 
   private LoggedWait() {}
 
-  /** Returns the first answer of {@code answers}, however long that takes. */
-  static <T> T until(Poll<T> answers, Log log) throws InterruptedException {
+  /**
+   * Returns the first answer of {@code answers}, however long that takes. Each line has the latest
+   * status.
+   */
+  static <T> T until(Poll<T> answers, Supplier<String> status, Log log)
+      throws InterruptedException {
     for (Duration waited = INTERVAL; ; waited = waited.plus(INTERVAL)) {
       T answer = answers.poll(INTERVAL.toSeconds(), TimeUnit.SECONDS);
       if (answer != null) {
         return answer;
       }
-      log.info("eoslint is still analyzing (" + waited.toSeconds() + " s)");
+      log.info("eoslint is still analyzing (" + waited.toSeconds() + " s): " + status.get());
     }
   }
 }

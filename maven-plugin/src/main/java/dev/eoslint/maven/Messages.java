@@ -8,7 +8,8 @@ import java.util.Optional;
 /**
  * What Maven and the JVM of the analysis say to each other. Maven sends an {@link Order}, which has
  * no answer. It may then send a {@link Collect}, and any number of {@link GoalOutput}s. One that
- * cannot be made is answered with a {@link RemoteFailure}.
+ * cannot be made is answered with a {@link RemoteFailure}. Between its answers, the JVM tells its
+ * {@link Status}.
  */
 final class Messages {
 
@@ -20,6 +21,9 @@ final class Messages {
    * @param early whether the build goes on meanwhile, and so may change what is read
    */
   record Order(CheckJob job, CacheLocation cache, boolean early) {}
+
+  /** Tells how far the analysis is, in words for the log. */
+  record Status(String text) {}
 
   /** Waits for an early analysis, and asks whether its result still holds. */
   record Collect() {}

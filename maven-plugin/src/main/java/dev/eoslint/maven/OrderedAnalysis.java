@@ -3,9 +3,11 @@ package dev.eoslint.maven;
 import dev.eoslint.maven.Messages.Collected;
 import dev.eoslint.maven.Messages.Order;
 import dev.eoslint.maven.Messages.Rendered;
+import dev.eoslint.reports.RunProgress;
 import dev.eoslint.reports.cache.CachedRun;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.apache.maven.plugin.MojoExecutionException;
 
 /** The analysis that Maven has ordered, as the JVM that runs it sees it. */
@@ -16,29 +18,21 @@ final class OrderedAnalysis {
   private boolean analyzed;
   private Optional<RemoteFailure> failure = Optional.empty();
 
-  private OrderedAnalysis(Order order) {
+  private OrderedAnalysis(Order order, RunProgress progress, Consumer<String> log) {
     run = order.job().runIn(order.cache().open());
-    outputs = order.job().localOutputs(run);
+    outputs = order.job().localOutputs(run, progress, log);
   }
 
   /** Analyzes, unless the order is early and the cache has the result. */
-  static OrderedAnalysis run(Order order) {
-    OrderedAnalysis analysis = new OrderedAnalysis(order);
+  static OrderedAnalysis run(Order order, RunProgress progress, Consumer<String> log) {
+    OrderedAnalysis analysis = new OrderedAnalysis(order, progress, log);
     if (!order.early()) {
       analysis.analyze();
-    } else if (!analysis.isCached(order.job().inputs().reactor())) {
+    } else if (!order.job().inputs().hasResultIn(analysis.run)) {
       analysis.run.watchInputs();
       analysis.analyze();
     }
     return analysis;
-  }
-
-  /** Every check asks for the log of the first module that reports. */
-  private boolean isCached(Reactor reactor) {
-    return reactor
-        .firstReporter()
-        .flatMap(module -> run.find(new GoalOutput.Findings(module.id())))
-        .isPresent();
   }
 
   private void analyze() {

@@ -1,5 +1,6 @@
 package dev.eoslint.maven;
 
+import dev.eoslint.analyzer.source.path.Disk;
 import java.io.File;
 import java.net.URISyntaxException;
 import java.net.URL;
@@ -8,6 +9,7 @@ import java.nio.file.Path;
 import java.security.CodeSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.maven.model.Model;
 import org.apache.maven.plugin.MojoExecutionException;
@@ -30,7 +32,10 @@ final class PluginClassPath {
    */
   static List<Path> forAnotherJvm() {
     List<Path> own = ownJars();
-    List<Path> maven = jarsOf(Model.class);
+    // Java writes no class-data archive with a folder on the class path, such as that of Maven's
+    // logging.
+    List<Path> maven =
+        jarsOf(Model.class).stream().filter(Predicate.not(Disk::isDirectory)).toList();
     if (own.isEmpty() || maven.isEmpty()) {
       return List.of();
     }

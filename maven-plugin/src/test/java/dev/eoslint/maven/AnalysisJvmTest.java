@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -82,7 +83,8 @@ final class AnalysisJvmTest {
     List<String> options =
         Stream.concat(Stream.of("-XX:+PrintCommandLineFlags"), Stream.of(jvmArgs)).toList();
 
-    Process process = new AnalysisJvm(classPath, options).start(builder);
+    Process process =
+        new AnalysisJvm(classPath, options, Optional.empty()).start(builder, true).process();
     process.getOutputStream().close();
     String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 

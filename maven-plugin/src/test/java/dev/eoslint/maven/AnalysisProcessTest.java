@@ -10,6 +10,7 @@ import dev.eoslint.maven.Messages.Collected;
 import dev.eoslint.maven.Messages.Order;
 import dev.eoslint.reports.ReportFormat;
 import dev.eoslint.reports.ReportOptions;
+import dev.eoslint.reports.RunProgress;
 import dev.eoslint.reports.cache.ResultCache;
 import java.io.File;
 import java.io.IOException;
@@ -76,7 +77,7 @@ final class AnalysisProcessTest {
 
     assertThat(forked.get(report).parts().get(0).text())
         .contains("relay-1")
-        .isEqualTo(job.localOutputs(ResultCache.OFF.run()).get(report).parts().get(0).text());
+        .isEqualTo(inThisJvm(job).get(report).parts().get(0).text());
     assertThat(log.lines()).anyMatch(line -> line.contains("[gc]"));
   }
 
@@ -126,7 +127,7 @@ final class AnalysisProcessTest {
   @Test
   void failureOfTheAnalysisKeepsItsMessage() throws Exception {
     CheckJob job = job("shop", new Comparison(true, Optional.of("no-such-revision")));
-    Throwable local = catchThrowable(() -> job.localOutputs(ResultCache.OFF.run()).get(FINDINGS));
+    Throwable local = catchThrowable(() -> inThisJvm(job).get(FINDINGS));
 
     assertThatThrownBy(() -> start(job).get(FINDINGS))
         .isInstanceOf(MojoExecutionException.class)
@@ -147,7 +148,7 @@ final class AnalysisProcessTest {
   @Test
   void jvmEndsByItselfWhenItsInputCloses() throws Exception {
     CheckJob job = job("shop", Comparison.BASELINE);
-    Process process = launch();
+    Process process = launch().process();
     MessageLines.write(new Order(job, cache, /* early= */ true), process.getOutputStream());
 
     process.getOutputStream().close();
@@ -174,16 +175,22 @@ final class AnalysisProcessTest {
   }
 
   private AnalysisProcess start(CheckJob job, String... options) throws MojoExecutionException {
-    return new AnalysisProcess(launch(options), new Order(job, cache, /* early= */ true), log);
+    return new AnalysisProcess(launch(options), log)
+        .given(new Order(job, cache, /* early= */ true));
   }
 
-  private Process launch(String... options) throws MojoExecutionException {
+  private static Outputs inThisJvm(CheckJob job) {
+    return job.localOutputs(ResultCache.OFF.run(), new RunProgress(() -> 0), line -> {});
+  }
+
+  private AnalysisJvm.Started launch(String... options) throws MojoExecutionException {
     List<Path> classPath =
         Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
             .map(entry -> Path.of(entry).toAbsolutePath())
             .toList();
-    Process process = new AnalysisJvm(classPath, List.of(options)).start(root);
-    started.add(process);
-    return process;
+    AnalysisJvm.Started jvm =
+        new AnalysisJvm(classPath, List.of(options), Optional.empty()).start(root, true);
+    started.add(jvm.process());
+    return jvm;
   }
 }

@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.RuleSelection;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.analyzer.source.Progress;
 import dev.eoslint.analyzer.source.ResolvedModule;
 import dev.eoslint.maven.BuildModule.Role;
 import java.io.IOException;
@@ -67,7 +68,7 @@ final class AnalyzerTest {
 
     assertThat(
             List.of(
-                analyzer.analyze(options).whole(),
+                analyzer.analyze(options, Progress.NONE).whole(),
                 analyzer.map(options).whole(),
                 analyzer.analyzeFile(options, writer).result()))
         .extracting(result -> result.summary().minimumSeverity())
@@ -100,12 +101,12 @@ final class AnalyzerTest {
                 Optional.empty()));
     AnalysisOptions options = options(Optional.empty(), RuleSelection.NONE);
 
-    assertThat(analyzer.analyze(options).reportedBy("pricing").coverage().gaps())
+    assertThat(analyzer.analyze(options, Progress.NONE).reportedBy("pricing").coverage().gaps())
         .anyMatch(gap -> gap.reason().contains("'starter-1.jar' does not exist"));
 
     write(".eoslint.yml", "readLibraries: false");
 
-    assertThat(analyzer.analyze(options).reportedBy("pricing").coverage().gaps())
+    assertThat(analyzer.analyze(options, Progress.NONE).reportedBy("pricing").coverage().gaps())
         .noneMatch(gap -> gap.reason().contains("starter-1.jar"));
     assertThat(asked).containsExactly(module);
   }
@@ -185,7 +186,8 @@ final class AnalyzerTest {
                     Optional.empty(),
                     Optional.empty(),
                     RuleSelection.NONE,
-                    Comparison.BASELINE));
+                    Comparison.BASELINE),
+                Progress.NONE);
 
     assertThat(analysis.reported().sources().root()).isEqualTo(root);
   }
@@ -209,12 +211,12 @@ final class AnalyzerTest {
             Optional.empty(),
             List.of("../prod.env"));
     assertThatExceptionOfType(MojoExecutionException.class)
-        .isThrownBy(() -> analyzer("pricing").analyze(options))
+        .isThrownBy(() -> analyzer("pricing").analyze(options, Progress.NONE))
         .withMessageContaining("no file '../prod.env'");
 
     write("../prod.env", "TX_ID=prices");
     assertThat(rulesFound(analyze("pricing", Optional.empty()))).isEmpty();
-    assertThat(rulesFound(analyzer("pricing").analyze(options)))
+    assertThat(rulesFound(analyzer("pricing").analyze(options, Progress.NONE)))
         .containsExactly("hardcoded-transactional-id");
   }
 
@@ -240,18 +242,20 @@ final class AnalyzerTest {
 
     write("pricing/src/main/java/Writer.java", "class Writer {}");
 
-    assertThat(analyzer("billing").analyze(options).reported().known().staleEntries()).isEmpty();
+    assertThat(
+            analyzer("billing").analyze(options, Progress.NONE).reported().known().staleEntries())
+        .isEmpty();
     assertThat(analyzer("billing").updateBaseline(options, true).removed()).isZero();
     assertThat(analyzer("pricing").updateBaseline(options, true).removed()).isOne();
   }
 
   private BuildAnalysis analyze(RuleSelection rules) throws MojoExecutionException {
-    return analyzer("pricing").analyze(options(Optional.empty(), rules));
+    return analyzer("pricing").analyze(options(Optional.empty(), rules), Progress.NONE);
   }
 
   private BuildAnalysis analyze(String module, Optional<String> config)
       throws MojoExecutionException {
-    return analyzer(module).analyze(options(config, RuleSelection.NONE));
+    return analyzer(module).analyze(options(config, RuleSelection.NONE), Progress.NONE);
   }
 
   private Analyzer analyzer(String module) {

@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.analyzer.source.ResolvedModule;
 import dev.eoslint.reports.ReportFormat;
 import dev.eoslint.reports.ReportOptions;
+import dev.eoslint.reports.RunProgress;
 import dev.eoslint.reports.cache.ResultCache;
 import dev.eoslint.reports.cache.Transcript;
 import java.io.IOException;
@@ -33,6 +34,8 @@ final class CheckInputsTest {
   private Optional<Boolean> strict = Optional.empty();
   private Optional<Severity> severity = Optional.empty();
   private Function<Path, List<Path>> jars = module -> List.of();
+
+  private boolean foreseen;
 
   @BeforeEach
   void buildOnce() throws IOException, MojoExecutionException {
@@ -65,10 +68,13 @@ final class CheckInputsTest {
                 Comparison.BASELINE)
             .forGate(severity, Optional.empty());
     ResultCache results = ResultCache.in(cache, List.of(cache.resolve("plugin.jar")));
-    CheckJob job =
-        new CheckInputs(reactor, root, options, "3.9.9")
-            .complete(new BuildLibraries(jars, Optional.empty()), results);
-    BuildCheck check = job.checkWith(job.localOutputs(job.runIn(results)));
+    CheckInputs inputs = new CheckInputs(reactor, root, options, "3.9.9");
+    LastClassPaths last = new LastClassPaths(results, inputs);
+    foreseen = last.promiseResult();
+    CheckJob job = inputs.complete(new BuildLibraries(jars, Optional.empty()), results);
+    last.note(job);
+    BuildCheck check =
+        job.checkWith(job.localOutputs(job.runIn(results), new RunProgress(() -> 0), line -> {}));
     check.get(new GoalOutput.Findings("shop"));
     return check;
   }
@@ -76,6 +82,21 @@ final class CheckInputsTest {
   private void assertMissThenHit() throws MojoExecutionException {
     assertThat(build().isReused()).isFalse();
     assertThat(build().isReused()).isTrue();
+  }
+
+  @Test
+  void needForAnAnalysisIsForeseenBeforeTheJarsAreResolved() throws Exception {
+    assertThat(foreseen).isTrue();
+
+    Files.writeString(root.resolve("Relay.java"), "class Relay {}");
+    assertThat(build().isReused()).isFalse();
+    assertThat(foreseen).isFalse();
+
+    jars = module -> List.of(cache.resolve("starter.jar"));
+    assertMissThenHit();
+    Files.writeString(root.resolve("Relay.java"), "class Relay { int edited; }");
+    assertMissThenHit();
+    assertThat(foreseen).isTrue();
   }
 
   @Test

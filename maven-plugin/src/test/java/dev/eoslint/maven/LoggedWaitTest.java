@@ -11,15 +11,16 @@ final class LoggedWaitTest {
 
   @Test
   void longWaitIsLoggedNowAndThen() throws InterruptedException {
-    assertThat(LoggedWait.until(answerAfter(75), log)).isEqualTo("done");
+    assertThat(LoggedWait.until(answerAfter(75), () -> "0/2 modules done", log)).isEqualTo("done");
     assertThat(log.lines())
         .containsExactly(
-            "[INFO] eoslint is still analyzing (30 s)", "[INFO] eoslint is still analyzing (60 s)");
+            "[INFO] eoslint is still analyzing (30 s): 0/2 modules done",
+            "[INFO] eoslint is still analyzing (60 s): 0/2 modules done");
   }
 
   @Test
   void shortWaitIsNotLogged() throws InterruptedException {
-    assertThat(LoggedWait.until(answerAfter(29), log)).isEqualTo("done");
+    assertThat(LoggedWait.until(answerAfter(29), () -> "0/2 modules done", log)).isEqualTo("done");
     assertThat(log.lines()).isEmpty();
   }
 

@@ -56,6 +56,7 @@ final class ArchitectureTest {
   private static final String LSP = "dev.eoslint.lsp";
   private static final String CLI = "dev.eoslint.cli";
   private static final String MAVEN = "dev.eoslint.maven";
+  private static final String FORK = "dev.eoslint.fork";
 
   private static final String KNOWLEDGE = ANALYZER + ".knowledge";
   private static final String KAFKA = ANALYZER + ".kafka";
@@ -188,7 +189,9 @@ final class ArchitectureTest {
         new Room(REPORTS, GIT, KAFKA, MODEL, RULE, SOURCE, FIX, LINT, FIXER),
         new Room(LSP, MODEL, RULE, SOURCE, CONFIG, FRONTEND, FIX, LINT, BASELINE, CHECK, REPORTS),
         new Room(CLI, LSP, KAFKA, MODEL, RULE, SOURCE, LINT, CHECK, FIXER, RULES, REPORTS),
-        new Room(MAVEN, KAFKA, MODEL, RULE, SOURCE, LINT, BASELINE, CHECK, FIXER, RULES, REPORTS));
+        new Room(FORK),
+        new Room(
+            MAVEN, FORK, KAFKA, MODEL, RULE, SOURCE, LINT, BASELINE, CHECK, FIXER, RULES, REPORTS));
   }
 
   /** A library, by its root package, and the only rooms that may know it. */
@@ -460,7 +463,7 @@ final class ArchitectureTest {
   void filesAreReadThroughDisk() {
     noClasses()
         .that()
-        .resideOutsideOfPackage(withSubpackages(LSP))
+        .resideOutsideOfPackages(withSubpackages(LSP), FORK)
         .and()
         .areNotAnnotatedWith(DirectFileAccess.class)
         .should()
@@ -490,7 +493,11 @@ final class ArchitectureTest {
     noClasses()
         .that()
         .resideOutsideOfPackages(
-            withSubpackages(CLI), withSubpackages(MAVEN), withSubpackages(LSP), REPORTS + ".cache")
+            withSubpackages(CLI),
+            withSubpackages(MAVEN),
+            withSubpackages(LSP),
+            FORK,
+            REPORTS + ".cache")
         .should()
         .accessTargetWhere(
             isJdk(

@@ -1,0 +1,222 @@
+package dev.eoslint.fork;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The class-data archive with which one JVM starts, or which it writes when it ends.
+ *
+ * <p>Writing one takes about as long as it saves in three builds. So it is written only once the
+ * cache has proved to outlive a build: the first analysis leaves an empty file, and a later one
+ * finds it. Any trouble only means that there is no archive.
+ */
+public final class ClassDataArchive {
+
+  /** Neither read nor written. */
+  public static final ClassDataArchive NONE =
+      new ClassDataArchive(Optional.empty(), Optional.empty());
+
+  private static final List<String> OF_BUILD_SERVERS =
+      List.of("CI", "TF_BUILD", "JENKINS_URL", "TEAMCITY_VERSION", "bamboo_buildKey");
+
+  /** One job can run several builds, and then lose its cache. */
+  private static final Duration LONGEST_JOB = Duration.ofDays(1);
+
+  private static final int KEPT_ARCHIVES = 4;
+  private static final String ENDING = ".jsa";
+  private static final Pattern OWN_FILE = Pattern.compile("[0-9a-f-]{36}\\..+");
+
+  private final Optional<Path> archive;
+
+  /** Other builds must never see half an archive. */
+  private final Optional<Path> draft;
+
+  private ClassDataArchive(Optional<Path> archive, Optional<Path> draft) {
+    this.archive = archive;
+    this.draft = draft;
+  }
+
+  /**
+   * What an archive depends on, besides the Java that runs the build.
+   *
+   * @param cacheFolder eoslint's, in which the archives get a folder of their own
+   * @param options those that the user has given
+   */
+  public record Launch(
+      Path cacheFolder,
+      List<Path> classPath,
+      List<String> options,
+      Map<String, String> environment) {
+
+    private Path archive() throws IOException {
+      List<Object> facts = new ArrayList<>(List.of(options, JvmOptions.inEnvironment(environment)));
+      facts.add(System.getProperty("java.home") + System.getProperty("java.vm.version"));
+      // Java rejects an archive if a jar has another size or time.
+      for (Path jar : classPath) {
+        facts.addAll(
+            List.of(jar.toUri(), Files.size(jar), Files.getLastModifiedTime(jar).toMillis()));
+      }
+      UUID name = UUID.nameUUIDFromBytes(facts.toString().getBytes(StandardCharsets.UTF_8));
+      return cacheFolder.resolve("classes").resolve(name + ENDING);
+    }
+
+    private Duration probation() {
+      return OF_BUILD_SERVERS.stream().anyMatch(environment::containsKey)
+          ? LONGEST_JOB
+          : Duration.ZERO;
+    }
+  }
+
+  /**
+   * Returns the archive for a JVM.
+   *
+   * @param analyzes whether it is going to analyze, and so loads the classes that are worth keeping
+   */
+  public static ClassDataArchive of(Launch launch, boolean analyzes, Instant now) {
+    try {
+      Path archive = launch.archive();
+      if ("off".equals(launch.environment().get("EOSLINT_CACHE"))) {
+        return NONE;
+      } else if (Files.exists(archive)) {
+        // An empty one records that this Java cannot write any.
+        return Files.size(archive) == 0
+            ? NONE
+            : new ClassDataArchive(Optional.of(archive), Optional.empty());
+      }
+      return analyzes && isKept(beside(archive, ".seen"), now.minus(launch.probation()))
+          ? new ClassDataArchive(
+              Optional.of(archive), Optional.of(beside(archive, "." + UUID.randomUUID())))
+          : NONE;
+    } catch (IOException unusable) {
+      return NONE;
+    }
+  }
+
+  /** Returns whether a file has been here since a given time, and creates it if it is missing. */
+  private static boolean isKept(Path witness, Instant since) throws IOException {
+    if (Files.exists(witness)) {
+      return !arrivalOf(witness).isAfter(since);
+    }
+    Files.createDirectories(witness.resolveSibling(""));
+    Files.write(witness, new byte[0]);
+    return false;
+  }
+
+  /**
+   * Returns when a file came here. A cache that is restored keeps only its time of modification.
+   */
+  private static Instant arrivalOf(Path file) throws IOException {
+    boolean unix = file.getFileSystem().supportedFileAttributeViews().contains("unix");
+    return ((FileTime) Files.getAttribute(file, unix ? "unix:ctime" : "creationTime")).toInstant();
+  }
+
+  private static Path beside(Path archive, String ending) {
+    return archive.resolveSibling(archive.getFileName() + ending);
+  }
+
+  /** Starts Java on trial, and tells whether that works. */
+  @FunctionalInterface
+  public interface Trial {
+    /** Returns whether Java starts with these further options. */
+    boolean starts(List<String> options) throws IOException;
+  }
+
+  /**
+   * Returns this, unless it is to be written and Java does not start then, as one without an
+   * archive of its own classes. No later build tries that again.
+   */
+  public ClassDataArchive ifAccepted(Trial trial) throws IOException {
+    if (!isWritten()) {
+      return this;
+    }
+    boolean starts = trial.starts(options());
+    if (starts) {
+      discard();
+    } else {
+      keep(/* whole= */ false);
+    }
+    return starts ? this : NONE;
+  }
+
+  /** Returns the options for the JVM. */
+  public List<String> options() {
+    return draft
+        .map(file -> "-XX:ArchiveClassesAtExit=" + file)
+        .or(() -> archive.map(file -> "-XX:SharedArchiveFile=" + file))
+        .stream()
+        .toList();
+  }
+
+  /** Returns whether the JVM writes the archive, which delays its end. */
+  public boolean isWritten() {
+    return draft.isPresent();
+  }
+
+  /**
+   * Keeps what the JVM has written before its end. If that is nothing, no later one tries again.
+   *
+   * @param whole false if it has failed or was killed, perhaps while writing
+   */
+  public void keep(boolean whole) {
+    if (draft.isPresent()) {
+      try {
+        if (!whole) {
+          discard();
+        }
+        if (!Files.exists(draft.get())) {
+          Files.createFile(draft.get());
+        }
+        Files.move(draft.get(), archive.orElseThrow(), StandardCopyOption.ATOMIC_MOVE);
+        trim(draft.get().resolveSibling(""));
+      } catch (IOException failure) {
+        discard();
+      }
+    }
+  }
+
+  /** Deletes what the JVM has written, as after a run that ended early. */
+  public void discard() {
+    draft.ifPresent(ClassDataArchive::delete);
+  }
+
+  /** Deletes all but the newest archives, and the other files that are older than those. */
+  private static void trim(Path folder) throws IOException {
+    List<File> files;
+    try (Stream<Path> all = Files.list(folder)) {
+      files =
+          all.map(Path::toFile)
+              .filter(file -> OWN_FILE.matcher(file.getName()).matches())
+              .sorted(Comparator.comparing(File::lastModified).reversed())
+              .toList();
+    }
+    int archives = 0;
+    for (File file : files) {
+      if (archives == KEPT_ARCHIVES) {
+        delete(file.toPath());
+      } else if (file.getName().endsWith(ENDING)) {
+        archives++;
+      }
+    }
+  }
+
+  /** Deletes a file if it can. Java writes archives read-only, which Windows does not delete. */
+  private static void delete(Path file) {
+    var unusedWritable = file.toFile().setWritable(true);
+    var unusedDeleted = file.toFile().delete();
+  }
+}

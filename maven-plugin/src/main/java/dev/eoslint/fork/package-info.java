@@ -1,0 +1,8 @@
+/**
+ * What the Maven and Gradle plugins share to start the JVM of the analysis. The Gradle plugin
+ * compiles these sources too, so they use only the JDK.
+ */
+@NullMarked
+package dev.eoslint.fork;
+
+import org.jspecify.annotations.NullMarked;

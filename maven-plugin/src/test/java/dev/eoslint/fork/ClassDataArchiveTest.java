@@ -1,0 +1,126 @@
+package dev.eoslint.fork;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class ClassDataArchiveTest {
+
+  private static final String WRITES = "-XX:ArchiveClassesAtExit=";
+  private static final String READS = "-XX:SharedArchiveFile=";
+
+  @TempDir private Path cache;
+  private Path jar;
+  private Map<String, String> environment = Map.of();
+  private List<String> options = List.of();
+  private Duration later = Duration.ofMinutes(1);
+
+  @BeforeEach
+  void writeJar(@TempDir Path folder) throws IOException {
+    jar = Files.writeString(folder.resolve("plugin.jar"), "code");
+  }
+
+  private ClassDataArchive build(boolean analyzes) {
+    return ClassDataArchive.of(
+        new ClassDataArchive.Launch(cache, List.of(jar), options, environment),
+        analyzes,
+        Instant.now().plus(later));
+  }
+
+  /** Runs two builds, and has the second write an archive as Java would. */
+  private ClassDataArchive written() throws IOException {
+    assertThat(build(true).options()).isEmpty();
+    ClassDataArchive second = build(true);
+    assertThat(second.options()).singleElement().asString().startsWith(WRITES);
+    Files.writeString(Path.of(second.options().get(0).substring(WRITES.length())), "classes");
+    return second;
+  }
+
+  @Test
+  void secondAnalysisWritesTheArchiveAndLaterBuildsReadIt() throws IOException {
+    written().keep(true);
+
+    String option = build(false).options().get(0);
+    assertThat(option).startsWith(READS);
+    assertThat(Path.of(option.substring(READS.length()))).hasContent("classes");
+  }
+
+  @Test
+  void buildWithoutAnAnalysisWritesNone() {
+    assertThat(build(true).isWritten()).isFalse();
+    assertThat(build(false).isWritten()).isFalse();
+  }
+
+  @Test
+  void buildServerMustKeepItsCacheForADay() throws IOException {
+    environment = Map.of("CI", "true");
+    assertThat(build(true).isWritten()).isFalse();
+    // As when the cache has been restored.
+    for (Path file : files()) {
+      Files.setLastModifiedTime(file, FileTime.fromMillis(0));
+    }
+    assertThat(build(true).isWritten()).isFalse();
+
+    later = Duration.ofHours(25);
+    assertThat(build(true).isWritten()).isTrue();
+  }
+
+  @Test
+  void changedJarGetsAnotherArchive() throws IOException {
+    written().keep(true);
+    Files.writeString(jar, "other code");
+
+    assertThat(build(true).options()).isEmpty();
+  }
+
+  @Test
+  void archiveOfAJvmThatWasKilledIsNotUsedOrTriedAgain() throws IOException {
+    written().keep(false);
+
+    assertThat(build(true).options()).isEmpty();
+  }
+
+  @Test
+  void javaThatRefusesToWriteIsAskedOnce() throws IOException {
+    assertThat(written().ifAccepted(sharing -> false).options()).isEmpty();
+    assertThat(build(true).options()).isEmpty();
+  }
+
+  @Test
+  void onlyTheNewestArchivesAreKept() throws IOException {
+    for (int index = 0; index < 6; index++) {
+      options = List.of("-Dround=" + index);
+      written().keep(true);
+    }
+
+    assertThat(files()).filteredOn(file -> file.toString().endsWith(".jsa")).hasSize(4);
+  }
+
+  @Test
+  void nothingIsWrittenIfCachesAreOffOrTheFolderIsUnusable() throws IOException {
+    environment = Map.of("EOSLINT_CACHE", "off");
+    assertThat(build(true).options()).isEmpty();
+    assertThat(cache).isEmptyDirectory();
+
+    environment = Map.of();
+    Files.writeString(cache.resolve("classes"), "no folder");
+    assertThat(build(true).options()).isEmpty();
+  }
+
+  private List<Path> files() throws IOException {
+    try (Stream<Path> all = Files.list(cache.resolve("classes"))) {
+      return all.toList();
+    }
+  }
+}
