@@ -62,7 +62,10 @@ final class IdentityText {
         : " by default";
   }
 
-  /** Returns the sentences that start the explanation of a finding about a default. */
+  /**
+   * Returns the sentences that start the explanation of a finding that rests on a default or a
+   * version.
+   */
   static String assumption(Identities.Identified identified) {
     List<TransactionalIdentity.Assumption> all = identified.identity().assumptions();
     List<String> unset =
@@ -71,6 +74,9 @@ final class IdentityText {
             .map(TransactionalIdentity.Assumption::variable)
             .toList();
     StringBuilder text = new StringBuilder();
+    if (identified.identity().fencing() == TransactionalIdentity.Fencing.UNKNOWN) {
+      text.append("This assumes Spring Kafka 3 or later. ");
+    }
     if (!unset.isEmpty()) {
       text.append(
           unset.equals(List.of(Keys.TRANSACTIONAL_ID))

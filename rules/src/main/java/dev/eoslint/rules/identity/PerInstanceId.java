@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.SettingResolver;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.TransactionalIdentity;
 import dev.eoslint.analyzer.rule.FixIntent;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.rules.setting.Keys;
@@ -20,6 +21,9 @@ final class PerInstanceId {
   private static final String NEW_PODS =
       "HOSTNAME changes when a pod is replaced, so a transaction that a crash leaves open blocks read_committed consumers until transaction.timeout.ms. A StatefulSet avoids that.";
 
+  private static final String KEEP_FOR_LISTENERS =
+      "Keep this prefix, since only a shared one fences the listeners in this version or EOSMode. Give the template or manager that starts the other transactions one with HOSTNAME, by setTransactionIdPrefix().";
+
   private PerInstanceId() {}
 
   /** Adds the fix to {@code problem}, with the place to edit if that is another one. */
@@ -32,7 +36,10 @@ final class PerInstanceId {
         identified.isSetElsewhere()
             ? problem.withRelated(identified.identity().assignment(), "sets the id")
             : problem;
-    if (isCopiedToGroup(identified, application)) {
+    TransactionalIdentity.Fencing fencing = identified.identity().fencing();
+    if (fencing == TransactionalIdentity.Fencing.BY_SHARED_ID) {
+      return located.withFix(KEEP_FOR_LISTENERS);
+    } else if (isCopiedToGroup(identified, application)) {
       return located.withFix(
           "group.id reads this value too, so first copy the current value there. "
               + IdentityText.perInstanceFix(identified, identities));

@@ -39,7 +39,8 @@ public record VariableDefaults(
         identity.prefix(),
         keepsDefaults,
         List.copyOf(assumed.values()),
-        value.hasPart(Value.PerInstance.class) && isLoadedText(value));
+        value.hasPart(Value.PerInstance.class) && isLoadedText(value),
+        identity.fencing());
   }
 
   private boolean isLoadedText(Value value) {

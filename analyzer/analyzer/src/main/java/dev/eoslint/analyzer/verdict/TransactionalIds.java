@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.model.Grounds.Harm;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Peers;
 import dev.eoslint.analyzer.model.Producer;
+import dev.eoslint.analyzer.model.Provenance;
 import dev.eoslint.analyzer.model.Service;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionalIdentity;
@@ -108,11 +109,27 @@ final class TransactionalIds {
               OWN_ID)
           .reportedBy("transactional-id-reused-across-files");
     }
+    if (identity.fencing() == TransactionalIdentity.Fencing.BY_SHARED_ID && differsByInstance(id)) {
+      return Grounds.open(
+          Doubt.DUPLICATE,
+          site,
+          "This prefix differs between instances, so after a rebalance nothing fences the old owner of a partition.",
+          "Before Spring Kafka 2.6, and with EOSMode.V1, give listeners the same prefix in all instances.");
+    }
     return id.hasPart(Value.PerInstance.class) || id.hasPart(Value.Random.class)
         ? Grounds.NONE
         : Grounds.assumed(
             site,
             "No two running instances share the transactional id '%s'.".formatted(id.display()));
+  }
+
+  private static boolean differsByInstance(Value id) {
+    if (id instanceof Value.Composite composite) {
+      return composite.parts().stream().anyMatch(TransactionalIds::differsByInstance);
+    }
+    return id instanceof Value.PerInstance part
+        ? !part.evidence().equals(Provenance.PER_PARTITION)
+        : id.hasPart(Value.PerInstance.class) || id.hasPart(Value.Random.class);
   }
 
   /** Each main method of a module submits a job of its own, whose tasks share its prefix. */

@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param assumptions the variables in the value that are taken to keep their defaults
  * @param unresolved whether it differs between instances only by placeholders in a file that the
  *     code loads as it is
+ * @param fencing what keeps a zombie of its listeners from committing
  */
 public record TransactionalIdentity(
     Value value,
@@ -21,7 +22,20 @@ public record TransactionalIdentity(
     boolean prefix,
     boolean keepsDefaults,
     @Internal List<Assumption> assumptions,
-    @Internal boolean unresolved) {
+    @Internal boolean unresolved,
+    @Internal Fencing fencing) {
+
+  /** How the old owner of a partition is fenced after a rebalance. Source: KIP-447. */
+  @Internal
+  public enum Fencing {
+    /** By the generation of its group, or no listener uses the id. */
+    BY_GROUP,
+    /** Only by an id that holds the partition, and is the same in all instances. */
+    BY_SHARED_ID,
+    /** It depends on a version that the build does not show. */
+    UNKNOWN
+  }
+
   /**
    * A variable that nothing in the repository overrides.
    *
@@ -54,6 +68,25 @@ public record TransactionalIdentity(
   public TransactionalIdentity(
       Value value, Site site, boolean prefix, boolean keepsDefaults, List<Assumption> assumptions) {
     this(value, site, prefix, keepsDefaults, assumptions, false);
+  }
+
+  /** Creates an identity that no listener depends on for its fencing. */
+  @Internal
+  public TransactionalIdentity(
+      Value value,
+      Site site,
+      boolean prefix,
+      boolean keepsDefaults,
+      List<Assumption> assumptions,
+      boolean unresolved) {
+    this(value, site, prefix, keepsDefaults, assumptions, unresolved, Fencing.BY_GROUP);
+  }
+
+  /** Returns this identity with the fencing of its listeners. */
+  @Internal
+  public TransactionalIdentity with(Fencing ofListeners) {
+    return new TransactionalIdentity(
+        value, site, prefix, keepsDefaults, assumptions, unresolved, ofListeners);
   }
 
   /** Creates an identity whose variables, if it has any, may be set. */

@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.dialect.cloudstream.binding.IneffectiveOptions;
 import dev.eoslint.analyzer.dialect.cloudstream.binding.StrayProperties;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.dialect.spring.boot.IgnoredProperties;
+import dev.eoslint.analyzer.dialect.spring.factory.ListenerIds;
 import dev.eoslint.analyzer.dialect.spring.factory.ProducerFactoryUsage;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.model.ClientConfig;
@@ -157,7 +158,8 @@ final class BinderClients {
 
   /** Adds what depends on all bindings: the ids in use, and the properties that reach none. */
   void finish() {
-    if (ProducerFactoryUsage.hasIdsPerPartition(module)) {
+    ListenerIds ids = ListenerIds.of(module);
+    if (ids.perPartition()) {
       transactingInListeners.stream()
           .filter(
               producer ->
@@ -165,9 +167,7 @@ final class BinderClients {
           .forEach(
               producer ->
                   producer.replaceIdentities(
-                      producer.identities().stream()
-                          .map(ProducerFactoryUsage::withPartition)
-                          .toList()));
+                      producer.identities().stream().map(ids::withPartition).toList()));
     }
     StrayProperties strays =
         new StrayProperties(

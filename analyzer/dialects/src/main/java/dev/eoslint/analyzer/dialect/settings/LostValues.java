@@ -32,7 +32,10 @@ record LostValues(Definitions definitions) {
             .map(
                 id ->
                     writtenFor(UnusedSettings.TRANSACTIONAL_ID, id.value(), id.site())
-                        .map(value -> new TransactionalIdentity(value, id.site(), id.prefix()))
+                        .map(
+                            value ->
+                                new TransactionalIdentity(value, id.site(), id.prefix())
+                                    .with(id.fencing()))
                         .orElse(id))
             .toList());
     client.configure(client.configs().stream().map(this::assumed).toList());

@@ -11,6 +11,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * What the environment of an application sets. It overrides the files.
@@ -19,6 +21,9 @@ import java.util.TreeMap;
  * of an environment variable, which may set several properties: the letters and digits count alone.
  */
 final class EnvironmentVariables {
+
+  private static final Pattern DASHED = Pattern.compile("[a-z0-9.]++-[a-z0-9.-]++");
+  private static final Pattern VARIABLE = Pattern.compile("[A-Z0-9_]++");
 
   private final Map<String, Value> byName;
   private final Map<String, String> names = new HashMap<>();
@@ -83,7 +88,7 @@ final class EnvironmentVariables {
 
   /** Returns the variable that sets a property, in whatever way both are spelled. */
   Optional<Value> ofProperty(String name) {
-    return Optional.ofNullable(names.get(letters(name))).map(byName::get);
+    return nameFor(name).map(byName::get);
   }
 
   /**
@@ -115,7 +120,22 @@ final class EnvironmentVariables {
 
   /** Returns the name of the environment variable that sets a property. */
   Optional<String> variableOf(String property) {
-    return Optional.ofNullable(names.get(letters(property))).filter(name -> !name.contains("."));
+    return nameFor(property).filter(name -> !name.contains("."));
+  }
+
+  /**
+   * Returns the name under which a property is set. Boot's {@code SystemEnvironmentPropertyMapper}
+   * drops all dashes of a property or turns all into underscores, so it finds no mixture.
+   */
+  private Optional<String> nameFor(String property) {
+    return Optional.ofNullable(names.get(letters(property)))
+        .filter(
+            name ->
+                !DASHED.matcher(property).matches()
+                    || !VARIABLE.matcher(name).matches()
+                    || Stream.of("", "_")
+                        .map(dash -> property.replace("-", dash).replace('.', '_'))
+                        .anyMatch(name::equalsIgnoreCase));
   }
 
   private Optional<SpringProperty> property(String key, Value value) {

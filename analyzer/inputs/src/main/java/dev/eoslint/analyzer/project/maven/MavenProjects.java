@@ -25,6 +25,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the Maven projects of a tree. Parents and BOMs outside the tree are not resolved. */
 public final class MavenProjects {
+
+  private static final String BOOT = "org.springframework.boot:spring-boot-";
+  private static final Set<String> BOOT_OVERRIDES =
+      Set.of("${spring-kafka.version}", "${kafka.version}");
   private final Map<String, Pom> poms;
   private final PomIndex index;
 
@@ -112,7 +116,10 @@ public final class MavenProjects {
         Libraries.of(
                 external,
                 artifact -> management.version(artifact, dependencies.get(artifact)),
-                effective::expand)
+                text ->
+                    management.importsBoot() && BOOT_OVERRIDES.contains(text)
+                        ? text
+                        : effective.expand(text))
             .withComplete(effective.showsAllDependencies()),
         build.roots(),
         filtering.of(effective),
@@ -133,6 +140,15 @@ public final class MavenProjects {
   private record Management(EffectivePom project, List<EffectivePom> boms) {
     boolean isTestScoped(String artifact, Dependency declared) {
       return field(artifact, declared, Dependency::getScope).filter("test"::equals).isPresent();
+    }
+
+    /**
+     * Returns whether Boot's versions come only from its BOM, whose properties no build can
+     * override.
+     */
+    boolean importsBoot() {
+      return first(bom -> bom.managed(BOOT + "dependencies", Dependency::getVersion)).isPresent()
+          && first(bom -> bom.externalParentVersion(BOOT + "starter-parent")).isEmpty();
     }
 
     Optional<String> version(String artifact, @Nullable Dependency declared) {

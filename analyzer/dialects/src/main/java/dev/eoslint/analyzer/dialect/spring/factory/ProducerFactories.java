@@ -149,13 +149,8 @@ public final class ProducerFactories {
         .findFirst();
   }
 
-  /**
-   * Gives each factory the identities that it uses.
-   *
-   * @param idsPerPartition whether the version of Spring Kafka derives ids from partitions
-   */
-  public void settle(SpringEnvironment environment, boolean idsPerPartition) {
-    byFact.forEach(
-        (factory, usage) -> usage.settle(factory, environment, idsPerPartition, unattributedSend));
+  /** Gives each factory the identities that it uses. */
+  public void settle(SpringEnvironment environment, ListenerIds ids) {
+    byFact.forEach((factory, usage) -> usage.settle(factory, environment, ids, unattributedSend));
   }
 }

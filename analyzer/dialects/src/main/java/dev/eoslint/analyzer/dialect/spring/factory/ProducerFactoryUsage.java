@@ -1,16 +1,13 @@
 package dev.eoslint.analyzer.dialect.spring.factory;
 
 import dev.eoslint.analyzer.config.spring.SpringEnvironment;
-import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.dialect.spring.boot.InjectedProfiles;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.facts.ClientFact;
-import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.model.ClientConfig;
-import dev.eoslint.analyzer.model.Provenance;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.TransactionalIdentity;
-import dev.eoslint.analyzer.model.Value;
+import dev.eoslint.analyzer.model.TransactionalIdentity.Fencing;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -26,6 +23,8 @@ public final class ProducerFactoryUsage {
   public enum Initiator {
     /** The container of a record listener, through the transaction manager. */
     RECORD_LISTENER,
+    /** The container of a batch listener, through the transaction manager. */
+    BATCH_LISTENER,
     /** Any other user of the transaction manager. */
     MANAGER,
     /** A template without a prefix of its own. */
@@ -88,22 +87,32 @@ public final class ProducerFactoryUsage {
   void settle(
       ClientFact factory,
       SpringEnvironment environment,
-      boolean idsPerPartition,
+      ListenerIds ids,
       boolean unknownTemplates) {
     setByOtherBean.ifPresent(prefix -> apply(prefix, factory));
     factory.configure(InjectedProfiles.separate(factory.configs(), environment));
     List<TransactionalIdentity> own = identitiesOf(factory.configs(), environment);
     List<TransactionalIdentity> used = new ArrayList<>(managerPrefixes);
-    boolean listens = initiators.contains(Initiator.RECORD_LISTENER);
-    if (used.isEmpty() && (listens || initiators.contains(Initiator.MANAGER))) {
+    boolean records = initiators.contains(Initiator.RECORD_LISTENER);
+    boolean batches = initiators.contains(Initiator.BATCH_LISTENER);
+    boolean byPartition =
+        ids.perPartition() && perPartition && (records || (batches && ids.batchesPerPartition()));
+    boolean withCounter =
+        initiators.contains(Initiator.MANAGER) || (batches && !ids.batchesPerPartition());
+    // Whoever else uses the prefix of the listeners must not change it, if it fences them.
+    Fencing fencing =
+        byPartition || (ids.fencing() == Fencing.UNKNOWN && (records || batches))
+            ? ids.fencing()
+            : Fencing.BY_GROUP;
+    boolean ownOfManager = used.isEmpty() && (records || batches || withCounter);
+    if (ownOfManager) {
       used.addAll(own);
     }
-    if (idsPerPartition && perPartition && listens && !initiators.contains(Initiator.MANAGER)) {
-      used.replaceAll(ProducerFactoryUsage::withPartition);
-    }
+    used.replaceAll(
+        prefix -> byPartition && !withCounter ? ids.withPartition(prefix) : prefix.with(fencing));
     used.addAll(templatePrefixes);
     if (used.isEmpty() || unknownTemplates || initiators.contains(Initiator.TEMPLATE)) {
-      used.addAll(own);
+      own.forEach(prefix -> used.add(ownOfManager ? prefix.with(fencing) : prefix));
     }
     factory.replaceIdentities(used);
   }
@@ -112,16 +121,6 @@ public final class ProducerFactoryUsage {
   public static List<TransactionalIdentity> identitiesOf(
       List<ClientConfig> configs, SpringEnvironment environment) {
     return ProducerFactories.identitiesIn(deployed(configs, environment));
-  }
-
-  /** {@code producerPerConsumerPartition} is on by default from Spring Kafka 2.1.10 until 3.0. */
-  public static boolean hasIdsPerPartition(ModuleContext module) {
-    return module
-        .dependencies()
-        .version("org.springframework.kafka:spring-kafka")
-        .filter(
-            version -> version.compareTo(new KafkaVersion(2, 1, 10)) >= 0 && version.major() < 3)
-        .isPresent();
   }
 
   /** Whether an id is unique matters only in the profiles that the deployment files activate. */
@@ -133,14 +132,5 @@ public final class ProducerFactoryUsage {
             .filter(config -> config.profile().filter(active::contains).isPresent())
             .toList();
     return ProducerFactories.identitiesIn(deployed).isEmpty() ? configs : deployed;
-  }
-
-  /** A partition has one consumer at a time, so a constant prefix is then correct. */
-  public static TransactionalIdentity withPartition(TransactionalIdentity prefix) {
-    Value suffix = new Value.PerInstance(Provenance.PER_PARTITION, false, List.of(prefix.site()));
-    return prefix.value().textByDefault().isPresent()
-        ? new TransactionalIdentity(
-            Value.concatenation(List.of(prefix.value(), suffix)), prefix.site(), true)
-        : prefix;
   }
 }

@@ -151,6 +151,15 @@ record ListenerContainers(
         : Optional.empty();
   }
 
+  /**
+   * Returns whether a listener names no factory, and the application has none of the default name.
+   */
+  boolean takesBootFactory(Listener listener) {
+    return listener.annotation().member("containerFactory").isEmpty()
+        && beans.named(DEFAULT_FACTORY).isEmpty()
+        && knowsAllFactories();
+  }
+
   private boolean knowsAllFactories() {
     return !beans.xml().maySetUpContainers()
         && ownFactories().stream().noneMatch(other -> other.names().isEmpty());

@@ -68,7 +68,9 @@ public final class SpringListeners {
 
   /** Executes every listener in the scope that its container holds open. */
   public void run(Interpreter interpreter) {
-    for (Listener listener : ListenerMethods.find(beans)) {
+    List<Listener> all = ListenerMethods.find(beans);
+    noteUnusedFactory(all);
+    for (Listener listener : all) {
       Optional<String> obstacle = beans.activation().obstacleTo(listener.bean());
       if (obstacle.isPresent()) {
         facts.addGap(neverStarted(listener, obstacle.get()));
@@ -127,6 +129,13 @@ public final class SpringListeners {
               interpreter);
         }
       }
+    }
+  }
+
+  private void noteUnusedFactory(List<Listener> listeners) {
+    ListenerContainers containers = containersAmong.apply(beans);
+    if (!listeners.isEmpty() && listeners.stream().allMatch(containers::takesBootFactory)) {
+      new UnusedFactories(beans).among(containers.ownFactories()).ifPresent(facts::addHazard);
     }
   }
 
@@ -190,7 +199,7 @@ public final class SpringListeners {
             usage ->
                 usage.add(
                     container.batches()
-                        ? ProducerFactoryUsage.Initiator.MANAGER
+                        ? ProducerFactoryUsage.Initiator.BATCH_LISTENER
                         : ProducerFactoryUsage.Initiator.RECORD_LISTENER));
     ScopeFact transaction =
         new ScopeFact(entry, TransactionScope.Kind.LISTENER_CONTAINER, List.of(), producer);
