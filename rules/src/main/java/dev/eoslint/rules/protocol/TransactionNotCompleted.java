@@ -92,6 +92,7 @@ public final class TransactionNotCompleted implements Rule {
             withoutEnd(scope),
             neverCommitted(scope),
             leftByThrow(scope),
+            leftForNextCall(scope),
             leftByException(scope))
         .flatMap(problems -> problems)
         .min(Comparator.comparing(problem -> problem.proof().orElseThrow()));
@@ -159,6 +160,17 @@ public final class TransactionNotCompleted implements Rule {
         Problem.at(scope.begin(), "A throw statement leaves this transaction open.")
             .withWhy(BLOCKS_CONSUMERS + " The next beginTransaction() fails.")
             .withFix("Call abortTransaction() before throwing.")
+            .withSeverity(Severity.WARNING));
+  }
+
+  private static Stream<Problem> leftForNextCall(TransactionScope scope) {
+    boolean handled = !scope.ends(Outcome.ABORTED).isEmpty();
+    return at(
+        scope.ends(Outcome.LEFT_BY_EXCEPTION).stream().filter(end -> end.calledAgain() && !handled),
+        Problem.at(scope.begin(), "Nothing aborts this transaction if a send or the commit fails.")
+            .withWhy(
+                "The next call uses the same producer, whose beginTransaction() then throws until a restart.")
+            .withFix(ABORT_ON_FAILURE)
             .withSeverity(Severity.WARNING));
   }
 

@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param owned whether the producer is seen to be created, and does not come from outside
  * @param livesOn whether the producer is used further, as far as the sources show
  * @param proof how far it is proven that a run ends the transaction in this way
+ * @param calledAgain whether a framework calls the code again, which then begins on this producer
  */
 public record TransactionEnd(
     Outcome outcome,
@@ -19,7 +20,20 @@ public record TransactionEnd(
     Optional<ProducerState.Caught> caught,
     boolean owned,
     boolean livesOn,
-    @Internal Proof proof) {
+    @Internal Proof proof,
+    @Internal boolean calledAgain) {
+
+  /** Creates an end of code that is not known to be called again. */
+  @Internal
+  public TransactionEnd(
+      Outcome outcome,
+      Optional<Site> site,
+      Optional<ProducerState.Caught> caught,
+      boolean owned,
+      boolean livesOn,
+      Proof proof) {
+    this(outcome, site, caught, owned, livesOn, proof, false);
+  }
 
   /** Creates an end that was seen to happen. */
   public TransactionEnd(
@@ -34,7 +48,7 @@ public record TransactionEnd(
   /** Returns this end with another proof. */
   @Internal
   public TransactionEnd with(Proof other) {
-    return new TransactionEnd(outcome, site, caught, owned, livesOn, other);
+    return new TransactionEnd(outcome, site, caught, owned, livesOn, other, calledAgain);
   }
 
   /** What becomes of a transaction. */

@@ -200,7 +200,7 @@ public final class KafkaClientSemantics implements LibrarySemantics {
 
   @Override
   public void executionEnds(State state, Optional<String> exception, Frame frame) {
-    new ExecutionEnds(facts, state, frame).note(exception);
+    new ExecutionEnds(facts, nextRequests, state, frame).note(exception);
     new UnclosedProducers(facts).executionEnds(state, exception.isEmpty(), frame.detachments());
     if (exception.isEmpty()) {
       held.executionEnds(state, frame.detachments());

@@ -30,7 +30,7 @@ public class Orders {
   public void publish(String order) {
     java.time.Clock c = clock();
     // expect: transactional-producer-shared-across-threads (error)
-    producer.beginTransaction();
+    producer.beginTransaction(); // expect: transaction-not-completed
     producer.send(new ProducerRecord<>("orders", order));
     producer.commitTransaction();
   }

@@ -20,7 +20,7 @@ class InvoiceController {
 
   @Post("/{id}")
   void submit(String id, @Body String invoice) {
-    producer.beginTransaction(); // expect: transactional-producer-shared-across-threads (error)
+    producer.beginTransaction(); // expect: transactional-producer-shared-across-threads (error), transaction-not-completed
     producer.send(new ProducerRecord<>("invoices", id, invoice));
     producer.commitTransaction();
   }

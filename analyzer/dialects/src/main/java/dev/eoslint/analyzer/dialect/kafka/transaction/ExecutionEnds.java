@@ -29,7 +29,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** What is left open or broken when code ends that nothing in view goes on from. */
-public record ExecutionEnds(FactCollector facts, State state, Frame frame) {
+public record ExecutionEnds(FactCollector facts, NextRequests next, State state, Frame frame) {
 
   public void note(Optional<String> exception) {
     for (int object : state.objectsWithStatus()) {
@@ -87,6 +87,11 @@ public record ExecutionEnds(FactCollector facts, State state, Frame frame) {
             && (isFromOutside(producer) || Sources.isHeld(producer, state));
     Proof seen = Sightings.atEnd(producer, state, frame).of(open).proof();
     Proof proof = mayGoOn ? seen.and(Proof.UNKNOWN_PATH) : seen;
+    // The framework that gets a handler's exception knows nothing of its producer.
+    boolean again =
+        outcome == Outcome.LEFT_BY_EXCEPTION && own && next.beginsAgain(producer, state, frame);
+    boolean mayBeEnded =
+        again ? next.handlesFailures(producer) : mayBeEndedByCaller(open, outcome, producer);
     open.scope()
         .endsWith(
             new TransactionEnd(
@@ -95,7 +100,8 @@ public record ExecutionEnds(FactCollector facts, State state, Frame frame) {
                 open.caught(),
                 own,
                 kept,
-                mayBeEndedByCaller(open, outcome, producer) ? proof.and(Proof.OTHER_CODE) : proof));
+                mayBeEnded ? proof.and(Proof.OTHER_CODE) : proof,
+                again));
   }
 
   /**

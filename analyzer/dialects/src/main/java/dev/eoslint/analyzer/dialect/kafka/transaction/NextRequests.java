@@ -18,6 +18,7 @@ import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.engine.witness.PathTrace;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.ProducerCallFact;
+import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.model.ProducerCall;
 import dev.eoslint.analyzer.model.ProducerState;
 import dev.eoslint.analyzer.model.Proof;
@@ -69,6 +70,26 @@ public final class NextRequests {
       firstBegins.forEach(
           (producer, begin) -> repeat(begin, normally, Sightings.atEnd(producer, state, frame)));
     }
+  }
+
+  /** Returns whether the next call of the handler that ends here begins on the same producer. */
+  public boolean beginsAgain(int producer, State state, Frame frame) {
+    forgetOtherExecutions();
+    Begin begin = firstBegins.get(producer);
+    return begin != null
+        && frame.detachments() == 0
+        && isUsedAgain(begin, Sightings.atEnd(producer, state, frame));
+  }
+
+  /**
+   * Returns whether a method on the way to that begin has a catch block, which may stop the
+   * service.
+   */
+  public boolean handlesFailures(int producer) {
+    return Stream.ofNullable(firstBegins.get(producer))
+        .flatMap(begin -> begin.call().frame().entered().stream())
+        .flatMap(method -> method.find(Statement.Try.class))
+        .anyMatch(attempt -> !attempt.handlers().isEmpty());
   }
 
   private void repeat(Begin begin, boolean returned, Sightings end) {

@@ -18,7 +18,7 @@ public class HiveDesk {
   @PostMapping("/hives")
   public synchronized void weigh(@RequestBody String grams) {
     KafkaProducer<String, String> open = producer();
-    open.beginTransaction();
+    open.beginTransaction(); // expect: transaction-not-completed
     open.send(new ProducerRecord<>("hive-weights", grams));
     open.commitTransaction();
   }

@@ -22,7 +22,7 @@ public class OrderDesk {
 
   @PostMapping("/orders")
   public synchronized void order(@RequestBody String order) {
-    producer.beginTransaction();
+    producer.beginTransaction(); // expect: transaction-not-completed
     producer.send(new ProducerRecord<>("bake-orders", order));
     producer.send(new ProducerRecord<>("bake-order-log", order));
     producer.commitTransaction();

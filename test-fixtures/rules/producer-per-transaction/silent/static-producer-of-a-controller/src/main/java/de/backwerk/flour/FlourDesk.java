@@ -16,7 +16,7 @@ public class FlourDesk {
 
   @PostMapping("/flour")
   public synchronized void weigh(@RequestBody String sack) {
-    PRODUCER.beginTransaction();
+    PRODUCER.beginTransaction(); // expect: transaction-not-completed
     PRODUCER.send(new ProducerRecord<>("flour-sacks", sack));
     PRODUCER.commitTransaction();
   }

@@ -15,7 +15,7 @@ public class StreetService extends StreetGrpc.StreetImplBase {
 
   @Override
   public void pave(PaveRequest request, StreamObserver<PaveReply> replies) {
-    PRODUCER.beginTransaction(); // expect: transactional-producer-shared-across-threads (error)
+    PRODUCER.beginTransaction(); // expect: transactional-producer-shared-across-threads (error), transaction-not-completed
     request.getStonesList().forEach(stone -> PRODUCER.send(new ProducerRecord<>("stones", stone)));
     PRODUCER.commitTransaction();
     replies.onNext(PaveReply.getDefaultInstance());

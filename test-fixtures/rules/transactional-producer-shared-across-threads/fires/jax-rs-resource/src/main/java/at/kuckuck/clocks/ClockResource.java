@@ -24,7 +24,7 @@ public class ClockResource {
 
   @POST
   public void wind(String clock) {
-    producer.beginTransaction(); // expect: transactional-producer-shared-across-threads (error)
+    producer.beginTransaction(); // expect: transactional-producer-shared-across-threads (error), transaction-not-completed
     producer.send(new ProducerRecord<>("clocks", clock, "WOUND"));
     producer.commitTransaction();
   }

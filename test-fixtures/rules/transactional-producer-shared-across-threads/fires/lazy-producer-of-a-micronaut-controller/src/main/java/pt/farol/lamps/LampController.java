@@ -17,7 +17,7 @@ public class LampController {
   @Post
   public void light(@Body String lamp) {
     KafkaProducer<String, String> open = producer();
-    open.beginTransaction(); // expect: transactional-producer-shared-across-threads (error)
+    open.beginTransaction(); // expect: transactional-producer-shared-across-threads (error), transaction-not-completed
     open.send(new ProducerRecord<>("lamps", lamp));
     open.commitTransaction();
   }

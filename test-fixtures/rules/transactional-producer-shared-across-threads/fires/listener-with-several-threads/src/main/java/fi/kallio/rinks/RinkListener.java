@@ -20,7 +20,7 @@ public class RinkListener {
 
   @KafkaListener(topics = "skaters", concurrency = "4")
   public void skater(String skater) {
-    producer.beginTransaction(); // expect: transactional-producer-shared-across-threads (error)
+    producer.beginTransaction(); // expect: transactional-producer-shared-across-threads (error), transaction-not-completed
     producer.send(new ProducerRecord<>("rinks", skater));
     producer.send(new ProducerRecord<>("lockers", skater));
     producer.commitTransaction();

@@ -20,7 +20,7 @@ public class TicketDesk {
 
   @PostMapping("/{seat}")
   public void sell(@PathVariable String seat, @RequestBody String buyer) {
-    producer.beginTransaction(); // expect: transactional-producer-shared-across-threads (error)
+    producer.beginTransaction(); // expect: transactional-producer-shared-across-threads (error), transaction-not-completed
     producer.send(new ProducerRecord<>("tickets", seat, buyer));
     producer.send(new ProducerRecord<>("seats", seat, "TAKEN"));
     producer.commitTransaction();

@@ -20,7 +20,7 @@ public class SledListener {
 
   @KafkaListener(topics = "skaters")
   public void skater(String skater) {
-    producer.beginTransaction();
+    producer.beginTransaction(); // expect: transaction-not-completed
     producer.send(new ProducerRecord<>("sleds", skater));
     producer.send(new ProducerRecord<>("lockers", skater));
     producer.commitTransaction();

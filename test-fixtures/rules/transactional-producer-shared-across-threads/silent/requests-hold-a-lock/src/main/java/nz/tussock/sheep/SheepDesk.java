@@ -25,7 +25,7 @@ public class SheepDesk {
   public void shear(@RequestBody String sheep) {
     lock.lock();
     try {
-      producer.beginTransaction();
+      producer.beginTransaction(); // expect: transaction-not-completed
       producer.send(new ProducerRecord<>("wool", sheep));
       producer.send(new ProducerRecord<>("shorn", sheep));
       producer.commitTransaction();

@@ -29,7 +29,7 @@ public class BearDesk {
 
   @Scheduled(fixedDelay = 1000)
   void flush() {
-    producer.beginTransaction();
+    producer.beginTransaction(); // expect: transaction-not-completed
     for (String bear = seen.poll(); bear != null; bear = seen.poll()) {
       producer.send(new ProducerRecord<>("bears", bear));
     }

@@ -24,7 +24,7 @@ public class GongResource {
 
   @POST
   public void wind(String gong) {
-    producer.beginTransaction();
+    producer.beginTransaction(); // expect: transaction-not-completed
     producer.send(new ProducerRecord<>("gongs", gong, "WOUND"));
     producer.commitTransaction();
   }

@@ -1,0 +1,27 @@
+package example;
+
+import java.util.List;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RestController;
+
+@RestController
+class Caller {
+  private final Manifests manifests;
+
+  Caller(Manifests manifests) {
+    this.manifests = manifests;
+  }
+
+  @PostMapping("/manifests")
+  void upload(@RequestBody List<String> lines) {
+    try {
+      manifests.publish(lines);
+    } catch (org.apache.kafka.common.errors.ProducerFencedException fenced) {
+      System.exit(1);
+    } catch (RuntimeException failure) {
+      manifests.abort();
+      throw failure;
+    }
+  }
+}
