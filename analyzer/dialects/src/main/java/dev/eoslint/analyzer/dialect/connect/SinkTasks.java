@@ -1,7 +1,9 @@
 package dev.eoslint.analyzer.dialect.connect;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.eoslint.analyzer.dialect.inject.Execution;
 import dev.eoslint.analyzer.dialect.inject.ListenerCalls;
+import dev.eoslint.analyzer.dialect.kafka.offsets.LastOffsets;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.interpreter.Interpreter;
 import dev.eoslint.analyzer.engine.record.Recording;
@@ -120,12 +122,7 @@ final class SinkTasks {
     Optional<MethodSymbol> preCommit = PlugIns.implementation(task.type(), "preCommit", 1, "Map");
     Optional<MethodSymbol> flush =
         preCommit.or(() -> PlugIns.implementation(task.type(), "flush", 1, "Map"));
-    boolean busy =
-        semantics.isBusy(
-            () ->
-                flush.ifPresent(
-                    method ->
-                        call(method, self, AbstractValue.ofType(parameterOf(method)), working)));
+    boolean busy = semantics.isBusy(() -> flush.ifPresent(method -> commit(method, self, working)));
     Optional<Recording.Root> code =
         facts.trace().recording().roots().stream()
             .filter(root -> flush.isPresent() && root.method().equals(flush))
@@ -133,20 +130,50 @@ final class SinkTasks {
     facts.trace().handling().runsAs(new Handling.Task(code, preCommit.isPresent(), busy));
   }
 
+  /** Has the task flush. The worker commits the offsets that {@code preCommit} returns. */
+  private void commit(MethodSymbol flush, AbstractValue self, Execution at) {
+    AbstractValue offsets = call(flush, self, AbstractValue.ofType(parameterOf(flush)), at);
+    LastOffsets.in(offsets, at.state(), flush.declaration().nameSite(), at.frame())
+        .forEach(
+            fault -> {
+              facts.see(fault);
+              facts
+                  .flows()
+                  .running()
+                  .orElseThrow()
+                  .leavesOpen(
+                      fault.site(),
+                      "The task commits the offset of its last record, which is then delivered again.",
+                      "Return that offset plus one.",
+                      "offset-not-incremented");
+            });
+  }
+
   private static void prepare(MethodSymbol method, AbstractValue self, Execution at) {
     call(method, self, AbstractValue.ofType(parameterOf(method)), at.atStartup());
   }
 
-  /** A method that is only seen to throw does not keep the next from running. */
-  private static void call(
+  /**
+   * Returns the result of a method. One that is only seen to throw does not keep the next from
+   * running.
+   */
+  @CanIgnoreReturnValue
+  private static AbstractValue call(
       MethodSymbol method, AbstractValue self, AbstractValue argument, Execution at) {
     State state = at.state().fork();
-    at.engine()
-        .invoke(
-            method, self, List.of(argument), state, at.frame(), method.declaration().nameSite());
+    AbstractValue result =
+        at.engine()
+            .invoke(
+                method,
+                self,
+                List.of(argument),
+                state,
+                at.frame(),
+                method.declaration().nameSite());
     if (state.isReachable()) {
       at.state().become(state);
     }
+    return result;
   }
 
   private static JavaType parameterOf(MethodSymbol method) {

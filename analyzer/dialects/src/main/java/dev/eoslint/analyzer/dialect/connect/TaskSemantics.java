@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.connect;
 
+import dev.eoslint.analyzer.dialect.kafka.offsets.OffsetSemantics;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.query.Reporting;
 import dev.eoslint.analyzer.engine.spi.Invocation;
@@ -76,6 +77,8 @@ final class TaskSemantics implements LibrarySemantics {
     } else if (call.calls(PlugIns.SINK_TASK, "preCommit")) {
       flush(call);
       return call.argument(0);
+    } else if (call.calls(RECORD, "kafkaOffset") || call.calls(RECORD, "originalKafkaOffset")) {
+      return Optional.of(OffsetSemantics.offset(call));
     } else if (call.method().equals("errantRecordReporter")) {
       return Optional.of(AbstractValue.ofType(JavaType.library(REPORTER)));
     }

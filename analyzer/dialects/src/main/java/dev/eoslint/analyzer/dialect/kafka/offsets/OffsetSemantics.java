@@ -85,8 +85,11 @@ public record OffsetSemantics(FactCollector facts) {
     }
   }
 
-  /** The value remembers that it is the offset itself; what is computed from it does not. */
-  private static AbstractValue offset(Invocation invocation) {
+  /**
+   * Returns the offset of a record. The value remembers that it is one; what is computed from it
+   * does not.
+   */
+  public static AbstractValue offset(Invocation invocation) {
     State state = invocation.state();
     Set<Integer> sources =
         Batches.without(Sources.ofAll(invocation.receiver().stream().toList(), state), state);
