@@ -306,7 +306,19 @@ final class LoopRun {
         callOwn(elements, "hasNext", loop.site(), interpreter, round)
             .flatMap(more -> callOwn(elements, "next", loop.site(), interpreter, round))
             .orElseGet(() -> Sequences.element(elements, round.state()));
+    if (count > 0 && holdsFollowedObject(value, round.state())) {
+      // Only this element was seen to be added, so nothing shows that a later round meets it again.
+      Witnesses.doubt(round.state());
+    }
     return count == 0 ? value : anotherLike(value, round.state());
+  }
+
+  /**
+   * Returns whether an object of the project holds one whose states are followed, as a producer.
+   */
+  private static boolean holdsFollowedObject(AbstractValue element, State state) {
+    return !state.objects(element, Instance.class).isEmpty()
+        && Sources.reachable(element, state).stream().anyMatch(id -> !state.statuses(id).isEmpty());
   }
 
   /** The second round gets another object than the first one, unless its states are followed. */

@@ -31,6 +31,8 @@ record CommitExemptions(FlowCode code, Search search, FactCollector facts) {
     if (candidate.kind() == Suspect.Kind.DROPPED_RESULT
         && isInTransaction(candidate.site(), Optional.empty())) {
       return Optional.of(Exemption.IN_TRANSACTION);
+    } else if (candidate.kind() == Suspect.Kind.HAND_OFF && plan.completesLater()) {
+      return Optional.of(Exemption.ACKNOWLEDGES_ITSELF);
     } else if (candidate.store().isPresent()) {
       return Optional.of(Exemption.HAS_CHANGELOG)
           .filter(any -> candidate.store().flatMap(facts.streams()::changelogSwitchOf).isEmpty());

@@ -20,6 +20,7 @@ import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.SettingValue;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.Numerals;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -36,6 +37,8 @@ import java.util.stream.Stream;
  */
 public final class Programs {
   private static final int DEFAULT_POLL = 500;
+  private static final String RESULT_FUTURE =
+      "org.apache.flink.streaming.api.functions.async.ResultFuture";
   private static final Set<String> INITIALIZERS = Set.of("init", "open");
 
   /** The methods of Flink's functions, operators and sink writers, with their arity. */
@@ -46,9 +49,15 @@ public final class Programs {
    * A program, with the event behind each of its steps that has one.
    *
    * @param checkpoints whether its engine lets it write or store its buffers before each commit
+   * @param completesLater whether its engine keeps each record until a task of the code reports it
+   *     done
    */
   public record Described(
-      Program program, Map<Step, Event> events, Role role, boolean checkpoints) {}
+      Program program,
+      Map<Step, Event> events,
+      Role role,
+      boolean checkpoints,
+      boolean completesLater) {}
 
   /** The code of a program and what drives it, before it is lowered. */
   public record Plan(
@@ -71,10 +80,35 @@ public final class Programs {
                 autoCommit,
                 code.loop().map(Programs::largestPoll).orElse(DEFAULT_POLL),
                 KeptRecords.among(marks.events()));
-        return Optional.of(new Described(program, marks.events(), role, checkpoints()));
+        return Optional.of(
+            new Described(program, marks.events(), role, checkpoints(), completesLater()));
       } catch (Lowering.TooLarge refused) {
         return Optional.empty();
       }
+    }
+
+    /**
+     * Returns whether it is an asynchronous function of Flink whose result another thread
+     * completes. Until then, the operator keeps the record in its checkpoints.
+     */
+    public boolean completesLater() {
+      Optional<MethodSymbol> function =
+          roots.stream()
+              .limit(1)
+              .flatMap(root -> root.method().stream())
+              .filter(
+                  method ->
+                      method.parameterTypes().anyMatch(type -> type.name().equals(RESULT_FUTURE)))
+              .findFirst();
+      return function.isPresent()
+          && trace
+              .calls()
+              .all()
+              .filter(call -> call.type().equals(RESULT_FUTURE) && call.method().equals("complete"))
+              .anyMatch(
+                  call ->
+                      call.frame().detachments() > roots.get(0).frame().detachments()
+                          && call.frame().entered().contains(function.get()));
     }
 
     public boolean checkpoints() {

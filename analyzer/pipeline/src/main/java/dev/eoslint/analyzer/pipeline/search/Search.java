@@ -68,6 +68,7 @@ public final class Search {
                   isPipeline() || (each.cause().loses() && !OF_REDELIVERY.contains(each.cause())))
           .filter(each -> !isSender() || !(each.step().action() instanceof Step.Unseen))
           .filter(each -> !described.checkpoints() || each.cause() != Violation.Cause.BUFFERED)
+          .filter(each -> !described.completesLater() || each.cause() != Violation.Cause.HAND_OFF)
           .filter(each -> !confirmsInCallback || each.cause() != Violation.Cause.UNCONFIRMED_SEND)
           .map(
               each ->

@@ -97,6 +97,14 @@ public record SearchGrounds(FlowCode code, Search search, HazardGrounds hazards)
                 each ->
                     Grounds.assumed(
                         each.site(), "Each checkpoint writes this buffer or stores it in state."));
+    Stream<Grounds> results =
+        search.parts().stream()
+            .filter(part -> part.described().completesLater())
+            .map(
+                part ->
+                    Grounds.assumed(
+                        code.flow().entry(),
+                        "An asynchronous function completes its ResultFuture only after its work is done."));
     Stream<Grounds> stores =
         search.parts().stream().map(part -> StateStores.ofReplay(part.result().reached()));
     Stream<Grounds> bounds =
@@ -111,7 +119,16 @@ public record SearchGrounds(FlowCode code, Search search, HazardGrounds hazards)
                         "This pipeline has more paths than eoslint tries, so some failures were not checked.",
                         "Review its failure paths yourself."));
     return Grounds.all(
-        Stream.of(ofSteps, doubts, openRetries(), bounds, malformed, callbacks, checkpoints, stores)
+        Stream.of(
+                ofSteps,
+                doubts,
+                openRetries(),
+                bounds,
+                malformed,
+                callbacks,
+                checkpoints,
+                results,
+                stores)
             .flatMap(each -> each));
   }
 
