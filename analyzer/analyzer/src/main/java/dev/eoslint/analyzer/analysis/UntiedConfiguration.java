@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.config.spring.SpringEnvironment;
 import dev.eoslint.analyzer.coverage.Endpoint;
 import dev.eoslint.analyzer.infra.deployment.Deployments;
 import dev.eoslint.analyzer.infra.deployment.StatedFile;
+import dev.eoslint.analyzer.infra.workload.Unrendered;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.AssumedSettings;
@@ -160,17 +161,24 @@ final class UntiedConfiguration {
                     .environmentsOf(module)
                     .flatMap(each -> each.unrendered().stream())
                     .flatMap(
-                        site ->
+                        part ->
                             Stream.of(MainSetting.values())
-                                .map(
-                                    setting ->
-                                        new UnattachedSetting(
-                                            setting,
-                                            site,
-                                            Set.of(module),
-                                            true,
-                                            "This part of the deployment was not rendered, and may change the Kafka settings.",
-                                            "Name the output of 'kustomize build' or 'helm template' under 'configuration' in the settings."))));
+                                .map(setting -> unattached(setting, part, module))));
+  }
+
+  private static UnattachedSetting unattached(
+      MainSetting setting, Unrendered part, ApplicationModule module) {
+    return new UnattachedSetting(
+        setting,
+        part.site(),
+        Set.of(module),
+        true,
+        part.cycle()
+            ? "This entry closes a cycle of kustomizations, which Kustomize refuses to build."
+            : "This part of the deployment was not rendered, and may change the Kafka settings.",
+        part.cycle()
+            ? "Remove this entry, or the one that leads back to this file."
+            : "Name the output of 'kustomize build' or 'helm template' under 'configuration' in the settings.");
   }
 
   private void findTied() {

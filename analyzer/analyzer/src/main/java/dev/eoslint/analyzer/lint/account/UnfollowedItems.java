@@ -118,11 +118,12 @@ final class UnfollowedItems {
           Stream.of(MainCheck.AUTO_COMMIT, MainCheck.ISOLATION_LEVEL, MainCheck.EFFECTS)
               .filter(check -> check == MainCheck.EFFECTS || !unread.lacksOnlyFunction(gap))
               .map(check -> new Items(check).notChecked(gap));
-      case UNSUPPORTED_FRAMEWORK,
-          UNSUPPORTED_LANGUAGE,
-          UNREADABLE_FILE,
-          INTERNAL_ERROR,
-          BUDGET_EXHAUSTED ->
+      // Outside the code, a limit cuts off environments, each of which has its own settings.
+      case BUDGET_EXHAUSTED ->
+          Stream.of(MainCheck.values())
+              .filter(check -> check == MainCheck.EFFECTS || !gap.site().isInCode())
+              .map(check -> new Items(check).notChecked(gap));
+      case UNSUPPORTED_FRAMEWORK, UNSUPPORTED_LANGUAGE, UNREADABLE_FILE, INTERNAL_ERROR ->
           Stream.of(Items.EFFECTS.notChecked(gap));
       // Those of a pipeline keep its calls and settings from passing, and ModuleGaps has the rest.
       case UNSEEN_CODE, ANALYSIS_LIMIT, UNKNOWN_SETTING, UNDECIDED, UNSUPPORTED_VERSION ->

@@ -125,21 +125,27 @@ public final class DeploymentReader {
             List.of()));
   }
 
+  /** Returns the first environments, and leaves one gap for all others, at the first of those. */
   private List<Target> limited(List<Target> targets) {
-    targets.stream()
-        .skip(MOST_ENVIRONMENTS)
-        .forEach(
-            target ->
-                gaps.add(
-                    new CoverageGap(
-                        Site.startOf(
-                            target.stated().isEmpty()
-                                ? target.workloads().get(0).rendering().source()
-                                : target.stated().get(0).entry().file()),
-                        CoverageGap.Kind.BUDGET_EXHAUSTED,
-                        "The environment '%s' was not checked, since the application has more than %s."
-                            .formatted(target.name(), MOST_ENVIRONMENTS),
-                        "Check it in a second run that excludes the files of the others.")));
+    if (targets.size() > MOST_ENVIRONMENTS) {
+      Target first = targets.get(MOST_ENVIRONMENTS);
+      int others = targets.size() - MOST_ENVIRONMENTS - 1;
+      gaps.add(
+          new CoverageGap(
+              Site.startOf(
+                  first.stated().isEmpty()
+                      ? first.workloads().get(0).rendering().source()
+                      : first.stated().get(0).entry().file()),
+              CoverageGap.Kind.BUDGET_EXHAUSTED,
+              "The environment '%s' %s not checked, since the application has more than %s."
+                  .formatted(
+                      first.name(),
+                      others == 0 ? "was" : "and " + others + " more were",
+                      MOST_ENVIRONMENTS),
+              "Check the rest in a second run that excludes the files of the first "
+                  + MOST_ENVIRONMENTS
+                  + "."));
+    }
     return targets.stream().limit(MOST_ENVIRONMENTS).toList();
   }
 

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.infra.deployment;
 
 import dev.eoslint.analyzer.config.AttachedFile;
 import dev.eoslint.analyzer.config.spring.ProfileActivation;
+import dev.eoslint.analyzer.infra.workload.Unrendered;
 import dev.eoslint.analyzer.model.Deployment;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
@@ -28,7 +29,7 @@ public record Environment(
     Map<String, Set<String>> unset,
     List<AttachedFile> attached,
     ProfileActivation activation,
-    List<Site> unrendered) {
+    List<Unrendered> unrendered) {
 
   static final Environment NONE =
       new Environment(

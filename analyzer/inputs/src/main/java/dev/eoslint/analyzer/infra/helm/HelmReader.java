@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.infra.workload.EntryValues;
 import dev.eoslint.analyzer.infra.workload.ManifestScan;
 import dev.eoslint.analyzer.infra.workload.ManifestView;
 import dev.eoslint.analyzer.infra.workload.Rendering;
+import dev.eoslint.analyzer.infra.workload.Unrendered;
 import dev.eoslint.analyzer.infra.workload.Workload;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.FileKind;
@@ -189,7 +190,8 @@ public final class HelmReader {
         }
       }
       bases.remove(file.path());
-      all.put(new Rendering(file.path(), bases, unread), values);
+      all.put(
+          new Rendering(file.path(), bases, unread.stream().map(Unrendered::new).toList()), values);
     }
   }
 

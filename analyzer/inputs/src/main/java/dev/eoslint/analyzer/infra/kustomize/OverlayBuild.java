@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.config.ConfigFile;
 import dev.eoslint.analyzer.config.ConfigurationFiles;
 import dev.eoslint.analyzer.infra.workload.ManifestScan;
 import dev.eoslint.analyzer.infra.workload.Rendering;
+import dev.eoslint.analyzer.infra.workload.Unrendered;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.Folders;
@@ -36,6 +37,7 @@ final class OverlayBuild {
   private final Set<String> inProgress = new HashSet<>();
   private final Set<String> read = new HashSet<>();
   private final Set<Site> unrendered = new TreeSet<>();
+  private final Set<Site> cycles = new HashSet<>();
   private int visited;
 
   /** Takes the kustomizations of the tree by their folders. */
@@ -49,7 +51,10 @@ final class OverlayBuild {
     apply(kustomization, resources);
     read.remove(kustomization.path());
     return new Overlay(
-        new Rendering(kustomization.path(), read, List.copyOf(unrendered)),
+        new Rendering(
+            kustomization.path(),
+            read,
+            unrendered.stream().map(site -> new Unrendered(site, cycles.contains(site))).toList()),
         resources.stream()
             .map(each -> new ConfigDocument(kustomization.path(), 0, each.manifest().entries()))
             .toList());
@@ -57,19 +62,24 @@ final class OverlayBuild {
 
   /** A component works on the resources of the overlay that names it. A base starts with none. */
   private void apply(SourceFile file, List<Resource> resources) {
-    if (++visited > MOST_KUSTOMIZATIONS || !inProgress.add(file.path())) {
+    if (++visited > MOST_KUSTOMIZATIONS) {
       unrendered.add(Site.startOf(file.path()));
       return;
     }
+    inProgress.add(file.path());
     for (Node kustomization : nodesOf(file)) {
+      // Kustomize refuses a resource that is listed twice, and each copy would double the work.
+      Set<String> listed = new HashSet<>();
       Stream.of("resources", "bases")
           .flatMap(key -> kustomization.scalars(key).stream())
+          .filter(path -> listed.add(resolved(path).orElse(path.value())))
           .forEach(path -> resources.addAll(resourcesAt(path)));
       new Generators(files, file.folder(), unrendered::add).apply(kustomization, resources);
       for (ConfigEntry path : kustomization.scalars("components")) {
         kustomizationAt(path)
             .ifPresentOrElse(
-                component -> apply(component, resources), () -> unrendered.add(path.site()));
+                component -> include(component, path, resources),
+                () -> unrendered.add(path.site()));
       }
       Stream.of("patchesStrategicMerge", "patches", "patchesJson6902")
           .flatMap(key -> kustomization.list(key).stream())
@@ -84,11 +94,20 @@ final class OverlayBuild {
     inProgress.remove(file.path());
   }
 
+  private void include(SourceFile kustomization, ConfigEntry path, List<Resource> resources) {
+    if (inProgress.contains(kustomization.path())) {
+      unrendered.add(path.site());
+      cycles.add(path.site());
+    } else {
+      apply(kustomization, resources);
+    }
+  }
+
   private List<Resource> resourcesAt(ConfigEntry path) {
     List<Resource> resources = new ArrayList<>();
     kustomizationAt(path)
         .ifPresentOrElse(
-            base -> apply(base, resources),
+            base -> include(base, path, resources),
             () ->
                 manifestsAt(path)
                     .filter(file -> ManifestScan.mayMatter(files.text(file)))

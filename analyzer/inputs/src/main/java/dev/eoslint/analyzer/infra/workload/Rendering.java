@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.infra.workload;
 
-import dev.eoslint.analyzer.model.Site;
 import java.util.List;
 import java.util.Set;
 
@@ -12,7 +11,8 @@ import java.util.Set;
  * @param unrendered the instructions that were left out, and that may change any setting
  * @param namespace that of a plain manifest, which may name its stage; else empty
  */
-public record Rendering(String source, Set<String> bases, List<Site> unrendered, String namespace) {
+public record Rendering(
+    String source, Set<String> bases, List<Unrendered> unrendered, String namespace) {
 
   /** Copies the collections. */
   public Rendering {
@@ -21,7 +21,7 @@ public record Rendering(String source, Set<String> bases, List<Site> unrendered,
   }
 
   /** Creates that of an overlay or values file. */
-  public Rendering(String source, Set<String> bases, List<Site> unrendered) {
+  public Rendering(String source, Set<String> bases, List<Unrendered> unrendered) {
     this(source, bases, unrendered, "");
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.ConfigurationFiles;
+import dev.eoslint.analyzer.infra.workload.Unrendered;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.project.TreeOnDisk;
 import java.nio.file.Path;
@@ -100,7 +101,7 @@ final class OverlayTest {
         "patches: [{target: {name: orders}, patch: '[{op: remove, path: /spec/x/7}]'}]"
       })
   void whatCannotBeAppliedIsNamedAndTheRestIsRendered(String instruction) {
-    assertThat(overlay(instruction).rendering().unrendered())
+    assertThat(overlay(instruction).rendering().unrendered().stream().map(Unrendered::site))
         .extracting(Site::file)
         .containsExactly("prod/kustomization.yaml");
     assertThat(valuesAt(ENV, instruction)).isEqualTo("A 1 B 2");
@@ -110,7 +111,9 @@ final class OverlayTest {
   void malformedPatchIsNotTakenForAnEmptyOne() {
     tree.with("prod/patch.yaml", "spec: [");
 
-    assertThat(overlay("patches: [{path: patch.yaml}]").rendering().unrendered())
+    assertThat(
+            overlay("patches: [{path: patch.yaml}]").rendering().unrendered().stream()
+                .map(Unrendered::site))
         .containsExactly(Site.startOf("prod/patch.yaml"));
   }
 
