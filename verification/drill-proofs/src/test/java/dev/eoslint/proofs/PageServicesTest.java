@@ -21,14 +21,11 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.core.io.DefaultResourceLoader;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
-import org.springframework.web.client.RestClient;
 
 /**
  * The services that the tutorial and the manual end with lose no record in an outage or a fence.
  */
 final class PageServicesTest extends DrillFixture {
-  private static final String JSON = "org.springframework.kafka.support.serializer.Json";
-
   private final String name = "page-" + UUID.randomUUID();
 
   @TempDir Path folder;
@@ -99,7 +96,7 @@ final class PageServicesTest extends DrillFixture {
     try (URLClassLoader loader = service.compileInto(folder)) {
       // The deserializer finds the class of its values there.
       Thread.currentThread().setContextClassLoader(loader);
-      return run(application(service, loader), settings(service), drill);
+      return run(application(service, loader), settings(), drill);
     } finally {
       Thread.currentThread().setContextClassLoader(usual);
     }
@@ -126,12 +123,7 @@ final class PageServicesTest extends DrillFixture {
       throws ClassNotFoundException {
     SpringApplicationBuilder application =
         new SpringApplicationBuilder(new DefaultResourceLoader(loader), Boot.class)
-            .registerShutdownHook(false)
-            .initializers(
-                context ->
-                    context
-                        .getBeanFactory()
-                        .registerSingleton("payments", RestClient.create(payments.url())));
+            .registerShutdownHook(false);
     for (String type : service.classes()) {
       if (!loader.loadClass(type).isRecord()) {
         application.sources(loader.loadClass(type));
@@ -141,12 +133,7 @@ final class PageServicesTest extends DrillFixture {
   }
 
   /** Returns what a deployment and the drills add to the service's own settings. */
-  private String[] settings(PageService service) {
-    String order =
-        service.classes().stream()
-            .filter(type -> type.endsWith(".Order"))
-            .findFirst()
-            .orElse("OrderListener$Order");
+  private String[] settings() {
     return List.of(
             "spring.main.banner-mode=off",
             "logging.level.root=off",
@@ -157,9 +144,6 @@ final class PageServicesTest extends DrillFixture {
             "spring.kafka.consumer.auto-offset-reset=earliest",
             "spring.kafka.consumer.heartbeat-interval=100ms",
             "spring.kafka.consumer.fetch-max-wait=50ms",
-            "spring.kafka.consumer.value-deserializer=" + JSON + "Deserializer",
-            "spring.kafka.consumer.properties.spring.json.value.default.type=" + order,
-            "spring.kafka.producer.value-serializer=" + JSON + "Serializer",
             "spring.kafka.producer.properties.interceptor.classes=dev.eoslint.drills.FencingInterceptor")
         .stream()
         .map("--"::concat)
