@@ -1,5 +1,6 @@
 package dev.eoslint.reports;
 
+import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.analyzer.source.Progress;
@@ -15,6 +16,7 @@ import java.util.function.LongSupplier;
  * Keeps track of what a run works on and of where its time has gone, and words both for people.
  * Times differ between runs, so these texts belong in no report and no cache. Thread-safe.
  */
+@Internal
 public final class RunProgress implements Progress {
 
   private static final Duration LONG_RUN = Duration.ofSeconds(30);

@@ -18,7 +18,6 @@ import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.engine.witness.PathTrace;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.ProducerCallFact;
-import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.model.ProducerCall;
 import dev.eoslint.analyzer.model.ProducerState;
 import dev.eoslint.analyzer.model.Proof;
@@ -88,8 +87,7 @@ public final class NextRequests {
   public boolean handlesFailures(int producer) {
     return Stream.ofNullable(firstBegins.get(producer))
         .flatMap(begin -> begin.call().frame().entered().stream())
-        .flatMap(method -> method.find(Statement.Try.class))
-        .anyMatch(attempt -> !attempt.handlers().isEmpty());
+        .anyMatch(Syntax::hasHandler);
   }
 
   private void repeat(Begin begin, boolean returned, Sightings end) {
