@@ -33,7 +33,10 @@ final class ProgressLog extends TimerTask implements AutoCloseable {
     logger.lifecycle("eoslint is still analyzing ({} s){}", waited.toSeconds(), status());
   }
 
-  /** Returns the status after a colon; nothing for a task that tells none. */
+  /**
+   * Returns a colon and the text of the status file, or an empty string if the file is empty or
+   * unreadable.
+   */
   private String status() {
     try {
       String text = Files.readString(status);

@@ -34,7 +34,7 @@ public final class ClassDataArchive {
   private static final List<String> OF_BUILD_SERVERS =
       List.of("CI", "TF_BUILD", "JENKINS_URL", "TEAMCITY_VERSION", "bamboo_buildKey");
 
-  /** One job can run several builds, and then lose its cache. */
+  /** How long a CI job is assumed to last. It can run several builds, and then lose its cache. */
   private static final Duration LONGEST_JOB = Duration.ofDays(1);
 
   private static final int KEPT_ARCHIVES = 4;
@@ -43,7 +43,7 @@ public final class ClassDataArchive {
 
   private final Optional<Path> archive;
 
-  /** Other builds must never see half an archive. */
+  /** The file that the JVM writes first, so that other builds never see half an archive. */
   private final Optional<Path> draft;
 
   private ClassDataArchive(Optional<Path> archive, Optional<Path> draft) {

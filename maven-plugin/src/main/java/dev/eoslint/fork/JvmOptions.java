@@ -16,12 +16,15 @@ public final class JvmOptions {
 
   private JvmOptions() {}
 
-  /** Returns those that go with any option of the user's. */
+  /** Returns the JVM options that are compatible with any option of the user's. */
   public static List<String> general() throws IOException {
     return read("jvm.options");
   }
 
-  /** Returns those that choose the collector. Java does not start if the user names another. */
+  /**
+   * Returns the JVM options that choose the garbage collector. Java does not start if the user
+   * names another.
+   */
   public static List<String> collector() throws IOException {
     return read("collector.options");
   }

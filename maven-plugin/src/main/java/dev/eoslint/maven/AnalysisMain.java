@@ -78,7 +78,7 @@ public final class AnalysisMain {
     }
   }
 
-  /** The lines of two messages must not mix. */
+  /** Writes a message. Synchronized, so that the lines of two messages do not mix. */
   private static synchronized void send(Record message, OutputStream out) throws IOException {
     MessageLines.write(message, out);
   }

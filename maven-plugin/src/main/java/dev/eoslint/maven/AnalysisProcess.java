@@ -50,7 +50,7 @@ final class AnalysisProcess implements Outputs {
     Daemons.of(this::receive).start();
   }
 
-  /** Has the JVM begin with an order, and returns this. */
+  /** Sends the JVM its order, and returns this process. */
   AnalysisProcess given(Order order) {
     send(order);
     return this;

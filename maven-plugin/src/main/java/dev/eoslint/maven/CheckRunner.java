@@ -72,7 +72,10 @@ record CheckRunner(Build build, CacheLocation cache, Optional<AnalysisJvm> jvm, 
     return new LoggedOutputs(job.localOutputs(run, progress, log::info), progress, log);
   }
 
-  /** Returns the job. While Maven resolves its jars, {@code ahead} starts if an analysis is due. */
+  /**
+   * Returns the job with its resolved jars. Starts the standby JVM first, unless the cache seems to
+   * have the result, so that the JVM loads while Maven resolves them.
+   */
   private CheckJob job(AnalysisOptions options, ResultCache results, Optional<StandbyJvm> ahead)
       throws MojoExecutionException {
     CheckInputs inputs =

@@ -57,7 +57,7 @@ final class LocalOutputs implements Outputs {
     return earlier.isPresent() ? earlier.get() : make(run, name, work);
   }
 
-  /** Has {@code work} make the output of this name, and stores it. */
+  /** Runs {@code work} to make the output of this name, and stores it. */
   static Transcript make(CachedRun run, Object name, Callable<Transcript> work)
       throws MojoExecutionException {
     Transcript made = recorded(run, work);

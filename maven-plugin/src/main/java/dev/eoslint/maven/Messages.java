@@ -22,7 +22,7 @@ final class Messages {
    */
   record Order(CheckJob job, CacheLocation cache, boolean early) {}
 
-  /** Tells how far the analysis is, in words for the log. */
+  /** The progress of the analysis, as text for Maven's log. */
   record Status(String text) {}
 
   /** Waits for an early analysis, and asks whether its result still holds. */

@@ -51,7 +51,10 @@ public final class RunProgress implements Progress {
     }
   }
 
-  /** Starts to measure, by a clock such as {@link System#nanoTime}. */
+  /**
+   * Creates the progress of a run that starts now, timed by a clock such as {@link
+   * System#nanoTime}.
+   */
   public RunProgress(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
     this.start = nanoTime.getAsLong();

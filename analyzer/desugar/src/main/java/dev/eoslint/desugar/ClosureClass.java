@@ -76,7 +76,10 @@ final class ClosureClass {
     this.constructor = new Method("<init>", Type.VOID_TYPE, fields);
   }
 
-  /** A lambda that is serializable or needs bridge methods has another bootstrap, and stays. */
+  /**
+   * Returns whether a call site is a plain lambda. One that is serializable or needs bridge methods
+   * has another bootstrap method, and stays as it is.
+   */
   static boolean canReplace(InvokeDynamicInsnNode site) {
     return site.bsm.getOwner().equals("java/lang/invoke/LambdaMetafactory")
         && site.bsm.getName().equals("metafactory");
@@ -108,7 +111,10 @@ final class ClosureClass {
     return creation;
   }
 
-  /** The verifier takes any object for any interface, so callers need no cast. */
+  /**
+   * Returns the signature of the method that creates a lambda. Its result is an {@code Object},
+   * which the verifier accepts for any interface without a cast.
+   */
   private Method factory() {
     return new Method("of", OBJECT, fields);
   }

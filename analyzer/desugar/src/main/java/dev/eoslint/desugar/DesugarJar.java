@@ -18,7 +18,7 @@ import java.util.zip.ZipOutputStream;
 public final class DesugarJar {
   private DesugarJar() {}
 
-  /** Takes the path of the jar. */
+  /** Rewrites the lambdas of the jar whose path is the first argument. */
   public static void main(String[] arguments) throws IOException {
     Path jar = Path.of(arguments[0]);
     Map<String, byte[]> entries = new LinkedHashMap<>();

@@ -2,7 +2,7 @@ package dev.eoslint.analyzer.checker;
 
 /** How much work all runs of one program may take together. */
 public enum SearchBudget {
-  /** For code in which nothing looks as if it could lose a send. */
+  /** The budget for a sender in which no suspect can lose a send. */
   SMALL(300_000),
   FULL(6_000_000);
 

@@ -75,7 +75,10 @@ final class SearchPlan {
         && suspectsOf(search).stream().map(Suspects.Found::candidate).noneMatch(SearchPlan::isOpen);
   }
 
-  /** A retry loses nothing, but can repeat a send in its transaction. */
+  /**
+   * Returns whether a suspect needs the full search: it is not a plain call, and has no exemption
+   * other than retries. A retry loses nothing, but can repeat a send in its transaction.
+   */
   private static boolean isOpen(SuspectCandidate suspect) {
     return suspect.kind() != Suspect.Kind.CALL
         && suspect.exemption().filter(reason -> reason != Exemption.RETRIES).isEmpty();

@@ -130,7 +130,10 @@ final class SinkTasks {
     facts.trace().handling().runsAs(new Handling.Task(code, preCommit.isPresent(), busy));
   }
 
-  /** Has the task flush. The worker commits the offsets that {@code preCommit} returns. */
+  /**
+   * Runs the task's flush or {@code preCommit}, and records a fault for each returned offset that
+   * is a record's own. The worker commits what is returned, so that record comes again.
+   */
   private void commit(MethodSymbol flush, AbstractValue self, Execution at) {
     AbstractValue offsets = call(flush, self, AbstractValue.ofType(parameterOf(flush)), at);
     LastOffsets.in(offsets, at.state(), flush.declaration().nameSite(), at.frame())

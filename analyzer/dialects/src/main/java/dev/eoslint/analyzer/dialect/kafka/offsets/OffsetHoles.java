@@ -33,7 +33,10 @@ public final class OffsetHoles {
   private final FactCollector facts;
   private final Set<List<Object>> visited = new HashSet<>();
 
-  /** Many call paths lead to one poll, and most differ only in code that has no offsets. */
+  /**
+   * The polls already inspected, by the callers that deal with offsets. Many call paths lead to one
+   * poll, and most differ only in other code.
+   */
   private final Set<List<Object>> inspected = new HashSet<>();
 
   private final Map<TypeSymbol, Boolean> telling = new HashMap<>();

@@ -20,7 +20,9 @@ import java.util.List;
  */
 public record ListenerIds(boolean perPartition, boolean batchesPerPartition, Fencing fencing) {
 
-  /** Returns those of a module's version and code. */
+  /**
+   * Returns the listener ids for a module's Spring Kafka version and the modes that its code sets.
+   */
   public static ListenerIds of(ModuleContext module) {
     KafkaVersion version =
         module.dependencies().version("org.springframework.kafka:spring-kafka").orElse(null);

@@ -135,7 +135,9 @@ public final class SpringListeners {
   private void noteUnusedFactory(List<Listener> listeners) {
     ListenerContainers containers = containersAmong.apply(beans);
     if (!listeners.isEmpty() && listeners.stream().allMatch(containers::takesBootFactory)) {
-      new UnusedFactories(beans).among(containers.ownFactories()).ifPresent(facts::addHazard);
+      new UnusedContainerFactory(beans)
+          .among(containers.ownFactories())
+          .ifPresent(facts::addHazard);
     }
   }
 

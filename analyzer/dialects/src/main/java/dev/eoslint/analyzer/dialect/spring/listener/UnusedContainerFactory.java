@@ -12,7 +12,7 @@ import java.util.Set;
  * Finds the container factory whose handling of failures never applies, because listeners take the
  * default factory by its name, whatever is {@code @Primary}.
  */
-record UnusedFactories(SpringBeans beans) {
+record UnusedContainerFactory(SpringBeans beans) {
 
   private static final Set<String> GUARANTEES =
       Set.of(
@@ -39,7 +39,10 @@ record UnusedFactories(SpringBeans beans) {
         .findFirst();
   }
 
-  /** Code can also create containers with it, and a library can name it. */
+  /**
+   * Returns whether something other than a listener may use the factory: its name is unknown, or
+   * the code creates containers, registers endpoints or sets up retry topics.
+   */
   private boolean mayBeUsedOtherwise(SpringBeans.Bean factory) {
     return factory.names().isEmpty()
         || beans.mentions(
