@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionScope;
+import dev.eoslint.analyzer.rule.Advice;
 import dev.eoslint.analyzer.rule.SettingsEntry;
 import java.util.List;
 import java.util.Optional;

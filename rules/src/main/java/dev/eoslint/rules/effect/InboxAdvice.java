@@ -12,6 +12,7 @@ import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Suspect;
+import dev.eoslint.analyzer.rule.Advice;
 import dev.eoslint.analyzer.rule.Remedy.Snippet;
 import dev.eoslint.analyzer.rule.SettingsEntry;
 import java.util.Optional;

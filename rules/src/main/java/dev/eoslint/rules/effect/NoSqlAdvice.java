@@ -2,6 +2,8 @@ package dev.eoslint.rules.effect;
 
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.FixContext;
+import dev.eoslint.analyzer.rule.Advice;
+import dev.eoslint.analyzer.rule.Remedy;
 import dev.eoslint.analyzer.rule.SettingsEntry;
 import java.util.Map;
 import java.util.Optional;
@@ -36,18 +38,22 @@ record NoSqlAdvice(EventKey key, Effect write) {
         .map(
             repository ->
                 Advice.of(text)
-                    .showingJava(
-                        """
+                    .showing(
+                        Optional.of(
+                            Remedy.Snippet.java(
+                                """
             String id = %1$s;
             if (!%2$s.existsById(id)) {
               %2$s.%3$s(<%4$s with this id>);
             }
             """
-                            .formatted(
-                                key.at(write),
-                                repository,
-                                method,
-                                call().flatMap(FixContext.Call::argument).orElse("the object"))))
+                                    .formatted(
+                                        key.at(write),
+                                        repository,
+                                        method,
+                                        call()
+                                            .flatMap(FixContext.Call::argument)
+                                            .orElse("the object"))))))
         .orElseGet(() -> Advice.of(text + " " + key.choice(write)));
   }
 
@@ -59,14 +65,17 @@ record NoSqlAdvice(EventKey key, Effect write) {
     if (call.contains("Mongo")
         && (call.endsWith(".updateFirst") || call.endsWith(".updateMulti"))) {
       return Advice.of(text)
-          .showingJava(
-              """
+          .showing(
+              Optional.of(
+                  Remedy.Snippet.java(
+                      """
           String id = %s;
           %s.addCriteria(Criteria.where("processedEvents").ne(id));
           <update>.push("processedEvents", id);
           """
-                  .formatted(
-                      key.at(write), call().flatMap(FixContext.Call::argument).orElse("<query>")));
+                          .formatted(
+                              key.at(write),
+                              call().flatMap(FixContext.Call::argument).orElse("<query>")))));
     }
     return Advice.of(
         text
@@ -93,15 +102,19 @@ record NoSqlAdvice(EventKey key, Effect write) {
         .map(
             command ->
                 Advice.of(text)
-                    .showingJava(
-                        """
+                    .showing(
+                        Optional.of(
+                            Remedy.Snippet.java(
+                                """
             String once = "if redis.call('SETNX', KEYS[2], 1) == 1 then redis.call('%s', KEYS[1], ARGV[1]) end";
             %s.execute(RedisScript.of(once), List.of(<key>, %s), <value>);
             """
-                            .formatted(
-                                command,
-                                call().flatMap(FixContext.Call::receiver).orElse("<template>"),
-                                key.at(write))))
+                                    .formatted(
+                                        command,
+                                        call()
+                                            .flatMap(FixContext.Call::receiver)
+                                            .orElse("<template>"),
+                                        key.at(write))))))
         .orElseGet(() -> Advice.of(text + " " + key.choice(write)));
   }
 

@@ -2,6 +2,8 @@ package dev.eoslint.rules.effect;
 
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.FixContext;
+import dev.eoslint.analyzer.rule.Advice;
+import dev.eoslint.analyzer.rule.Remedy;
 import java.util.Optional;
 
 /** Advises an idempotency key for a request, in the spelling of its client. */
@@ -15,7 +17,7 @@ record RequestAdvice(EventKey key, Effect request) {
           "Have the endpoint read the header and store the key in the same transaction as its change. For a known key, it must skip the change and give the same answer.");
     }
     return header()
-        .map(Advice.of(HEADER)::showingJava)
+        .map(code -> Advice.of(HEADER).showing(Optional.of(Remedy.Snippet.java(code))))
         .orElseGet(() -> Advice.of(HEADER + " " + key.choice(request)))
         .under(key.cause("makes HTTP requests that a retry repeats"));
   }

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.IdempotencyEvidence.Kind;
+import dev.eoslint.analyzer.rule.Advice;
 import dev.eoslint.analyzer.rule.BusinessCalls;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Severity;

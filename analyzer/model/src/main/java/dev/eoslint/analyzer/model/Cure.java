@@ -1,0 +1,34 @@
+package dev.eoslint.analyzer.model;
+
+import dev.eoslint.analyzer.model.Precondition.Answer;
+import dev.eoslint.analyzer.model.Precondition.Need;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * One way to settle a finding, and what it needs in order to work.
+ *
+ * @param text full sentences that stand on their own, since some formats omit the code
+ * @param java code to paste, with a name in angle brackets where only the user knows the value
+ * @param needs all its preconditions; empty only if it works in any surroundings
+ */
+@Internal
+public record Cure(String text, Optional<String> java, List<Need> needs) {
+  /** Copies the list. */
+  public Cure {
+    needs = List.copyOf(needs);
+  }
+
+  public static Cure inWords(String text, List<Need> needs) {
+    return new Cure(text, Optional.empty(), needs);
+  }
+
+  public static Cure inJava(String text, String java, List<Need> needs) {
+    return new Cure(text, Optional.of(java), needs);
+  }
+
+  /** Returns the preconditions that have this answer. */
+  public List<Precondition> answered(Answer answer) {
+    return needs.stream().filter(need -> need.answer() == answer).map(Need::precondition).toList();
+  }
+}
