@@ -44,3 +44,46 @@
   advice: Give the bean both names
   edits:
     - {file: Database.java, old: '@Bean', new: '@Bean({"jpaTransactionManager", "transactionManager"})'}
+
+- name: declares the manager that Kafka's has removed
+  fixture: kafka-manager-removes-that-of-jpa
+  advice: Declare a JpaTransactionManager bean named transactionManager
+  edits:
+    - file: Managers.java
+      old: 'class Managers {'
+      new: |
+        class Managers {
+          @Bean
+          @org.springframework.context.annotation.Primary
+          org.springframework.orm.jpa.JpaTransactionManager transactionManager(jakarta.persistence.EntityManagerFactory factory) {
+            return new org.springframework.orm.jpa.JpaTransactionManager(factory);
+          }
+
+- name: frees the name for the manager of the database
+  fixture: repositories-get-kafka-manager
+  advice: Give the manager 'transactionManager' another name
+  edits:
+    - {file: Managers.java, old: '?> transactionManager(', new: '?> kafkaTransactionManager('}
+    - file: Managers.java
+      old: 'class Managers {'
+      new: |
+        class Managers {
+          @Bean
+          @org.springframework.context.annotation.Primary
+          org.springframework.orm.jpa.JpaTransactionManager transactionManager(jakarta.persistence.EntityManagerFactory factory) {
+            return new org.springframework.orm.jpa.JpaTransactionManager(factory);
+          }
+
+- name: declares the manager of one data source
+  fixture: two-data-sources
+  advice: on the DataSource that is written to
+  edits:
+    - file: Databases.java
+      old: 'class Databases {'
+      new: |
+        class Databases {
+          @Bean
+          @Primary
+          org.springframework.jdbc.datasource.DataSourceTransactionManager transactionManager() {
+            return new org.springframework.jdbc.datasource.DataSourceTransactionManager(loans());
+          }

@@ -1,32 +1,35 @@
 package dev.eoslint.rules.delivery;
 
-import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.DeliveryHazard;
+import dev.eoslint.analyzer.model.DeliveryHazard.UnfitManager;
 import dev.eoslint.analyzer.model.DeliveryHazard.UnnamedManager;
-import dev.eoslint.analyzer.model.DeliveryHazard.UnnamedManager.Tie;
-import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.model.ManagerLookup;
+import dev.eoslint.analyzer.model.ManagerLookup.Result;
+import dev.eoslint.analyzer.model.ManagerLookup.Seeker;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.TransactionManagers;
+import dev.eoslint.analyzer.model.TransactionManagers.Bean;
+import dev.eoslint.analyzer.model.TransactionManagers.Kind;
+import dev.eoslint.analyzer.rule.Advice;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Remedy;
-import dev.eoslint.analyzer.rule.Remedy.Snippet;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.hazard.SendProblems;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.Optional;
 
 /**
- * Reports transactional methods whose manager does not cover their writes or sends.
+ * Reports code whose transaction manager is missing or ambiguous, or does not cover its writes or
+ * sends.
  *
  * <p>Source: {@code DataSourceTransactionManagerAutoConfiguration} and {@code
  * TransactionAspectSupport.determineTransactionManager}.
@@ -36,149 +39,182 @@ import java.util.stream.Stream;
     title = "Code runs under the wrong transaction manager",
     since = "0.1.0",
     severity = Severity.WARNING,
-    infoIf = "a send misses its transaction, but the topic is named for logs, metrics or traces",
+    infoIf =
+        "code that was not read may declare the missing bean, or a send misses its transaction but the topic is named for logs, metrics or traces",
     confidence = Confidence.MEDIUM,
     tags = {"transactions", "database"})
 @Needs
 public final class TransactionManagerMismatch implements Rule {
-  private static final Snippet JPA_MANAGER =
-      Snippet.java(
-          """
-          @Bean @Primary
-          JpaTransactionManager transactionManager(EntityManagerFactory factory) {
-            return new JpaTransactionManager(factory);
-          }""");
-  private static final Snippet JDBC_MANAGER =
-      Snippet.java(
-          """
-          @Bean @Primary
-          DataSourceTransactionManager transactionManager(DataSource dataSource) {
-            return new DataSourceTransactionManager(dataSource);
-          }""");
-
   @Override
   public List<Problem> judge(KafkaApplication application) {
-    List<UnnamedManager> methods = application.hazards(UnnamedManager.class).toList();
-    Stream<Problem> unnamed =
-        Stream.concat(
-            methods.stream()
-                .flatMap(
-                    method ->
-                        method
-                            .write()
-                            .map(
-                                write ->
-                                    kafkaOnly(method.site(), write)
-                                        .withCause(moduleAt(method.site(), application)))
-                            .stream()),
-            ties(methods));
-    return Stream.concat(
-            Stream.concat(
-                unnamed,
-                application
-                    .hazards(DeliveryHazard.MisnamedManager.class)
-                    .map(TransactionManagerMismatch::misnamed)),
-            SendProblems.stray(application, DeliveryHazard.StraySend.Reason.OTHER_FACTORY))
-        .toList();
+    List<Problem> problems = new ArrayList<>();
+    List<ManagerLookup> failed = new ArrayList<>();
+    for (UnnamedManager method : application.hazards(UnnamedManager.class).toList()) {
+      for (ManagerLookup lookup : method.lookup().stream().toList()) {
+        method
+            .write()
+            .ifPresentOrElse(
+                write ->
+                    problems.add(
+                        problem(lookup).withRelated(write, "is not in a database transaction")),
+                () -> failed.add(lookup));
+      }
+    }
+    application.hazards(UnfitManager.class).map(UnfitManager::lookup).forEach(failed::add);
+    Map<List<Object>, List<ManagerLookup>> alike = new LinkedHashMap<>();
+    for (ManagerLookup lookup : failed) {
+      alike
+          .computeIfAbsent(
+              List.of(lookup.managers().application(), lookup.seeker(), lookup.name()),
+              first -> new ArrayList<>())
+          .add(lookup);
+    }
+    alike.values().forEach(lookups -> problems.addAll(failures(lookups)));
+    SendProblems.stray(application, DeliveryHazard.StraySend.Reason.OTHER_FACTORY)
+        .forEach(problems::add);
+    return problems;
   }
 
   /**
-   * Returns the annotations that cannot choose a manager. Those near Kafka stand for all of their
+   * Returns the problems of lookups that fail alike. Those near Kafka stand for all of their
    * application, so that accepting them accepts the one mistake. Without any, the others are
    * reported.
    */
-  private static Stream<Problem> ties(List<UnnamedManager> methods) {
-    Map<String, List<UnnamedManager>> byApplication = new TreeMap<>();
-    methods.forEach(
-        method ->
-            method
-                .tie()
-                .ifPresent(
-                    tie ->
-                        byApplication
-                            .computeIfAbsent(tie.application(), first -> new ArrayList<>())
-                            .add(method)));
-    return byApplication.values().stream().flatMap(TransactionManagerMismatch::tiesOfApplication);
-  }
-
-  private static Stream<Problem> tiesOfApplication(List<UnnamedManager> methods) {
-    boolean nearKafka = methods.stream().anyMatch(method -> method.tie().orElseThrow().followed());
-    List<UnnamedManager> reported =
-        methods.stream()
-            .filter(method -> method.tie().orElseThrow().followed() == nearKafka)
+  private static List<Problem> failures(List<ManagerLookup> lookups) {
+    boolean nearKafka = lookups.stream().anyMatch(ManagerLookup::followed);
+    List<ManagerLookup> reported =
+        lookups.stream()
+            .filter(lookup -> lookup.followed() == nearKafka)
+            .sorted(Comparator.comparing(ManagerLookup::site))
             .toList();
-    TreeSet<Site> sites =
-        reported.stream().map(UnnamedManager::site).collect(Collectors.toCollection(TreeSet::new));
+    List<Site> sites = reported.stream().map(ManagerLookup::site).toList();
     List<Site> others =
-        methods.stream()
-            .map(UnnamedManager::site)
+        lookups.stream()
+            .map(ManagerLookup::site)
             .filter(site -> !sites.contains(site))
             .sorted()
             .toList();
-    return reported.stream()
-        .map(
-            method -> {
-              Tie tie = method.tie().orElseThrow();
-              Problem problem = ambiguous(method.site(), tie);
-              for (Site other : method.site().equals(sites.first()) ? others : List.<Site>of()) {
-                problem = problem.withRelated(other, "throws too");
-              }
-              return problem.printedUnder(
-                  new Remedy.Cause(tie.databaseManager().orElse(sites.first()), problem.message()));
-            });
+    List<Problem> problems = new ArrayList<>();
+    for (ManagerLookup lookup : reported) {
+      Optional<Site> database = declarationOf(Kind.DATABASE, lookup.managers());
+      Problem problem = problem(lookup);
+      for (Site other : lookup.site().equals(sites.get(0)) ? others : List.<Site>of()) {
+        problem = problem.withRelated(other, "throws too");
+      }
+      problems.add(
+          lookup.seeker() == Seeker.ANNOTATION
+              ? problem.printedUnder(
+                  new Remedy.Cause(database.orElse(sites.get(0)), problem.message()))
+              : problem);
+    }
+    return problems;
   }
 
-  /** One primary bean settles all annotations of a module. */
-  private static String moduleAt(Site annotation, KafkaApplication application) {
-    return application.flows().stream()
-        .map(Flow::module)
-        .filter(module -> module.contains(annotation.file()))
-        .map(ApplicationModule::root)
-        .max(Comparator.comparingInt(String::length))
-        .orElse(annotation.file());
-  }
-
-  private static Problem kafkaOnly(Site annotation, Site write) {
-    return Problem.at(
-            annotation,
-            "@Transactional opens a Kafka transaction, but none for the database writes in it.")
-        .withWhy(
-            "Spring Boot creates no JDBC transaction manager beside a Kafka one. Each statement"
-                + " commits on its own and is not rolled back.")
-        .withFix("Declare a DataSourceTransactionManager bean and mark it @Primary.")
-        .withSnippet(JDBC_MANAGER)
-        .withRelated(write, "commits on its own");
-  }
-
-  private static Problem ambiguous(Site annotation, Tie tie) {
+  /**
+   * Returns the problem of a lookup. Those of an application that one fix settles share a cause.
+   */
+  private static Problem problem(ManagerLookup lookup) {
+    Advice advice = ManagerAdvice.of(lookup);
     Problem problem =
-        Problem.at(
-                annotation,
-                "@Transactional names no manager, but both the database and Kafka have one.")
-            .withWhy("Every such method in the application throws NoUniqueBeanDefinitionException.")
-            .withCause(tie);
-    return tie.databaseManager()
-        .map(
-            bean ->
-                problem
-                    .withFix("Add @Primary to the bean of the database's transaction manager.")
-                    .withRelated(bean, "the database's transaction manager"))
-        .orElseGet(
-            () ->
-                problem
-                    .withFix(
-                        "Declare a JpaTransactionManager bean named transactionManager, and mark it @Primary.")
-                    .withSnippet(JPA_MANAGER));
+        advice
+            .addTo(Problem.at(lookup.site(), message(lookup)).withWhy(why(lookup)))
+            .withCause(List.of(lookup.managers().application(), advice.text(), lookup.unread()));
+    Optional<Site> database = declarationOf(Kind.DATABASE, lookup.managers());
+    if (database.isPresent() && !database.get().equals(lookup.site())) {
+      problem = problem.withRelated(database.get(), "the database's transaction manager");
+    }
+    return lookup.unread().isPresent() ? problem.withSeverity(Severity.INFO) : problem;
   }
 
-  private static Problem misnamed(DeliveryHazard.MisnamedManager bean) {
-    return Problem.at(
-            bean.site(),
-            "Spring Data's repositories need a bean 'transactionManager', but the manager is named '%s'."
-                .formatted(bean.name()))
-        .withWhy("The service starts, and each save throws NoSuchBeanDefinitionException.")
-        .withFix(
-            "Give the bean both names: @Bean({\"%s\", \"transactionManager\"})."
-                .formatted(bean.name()));
+  private static Optional<Site> declarationOf(Kind kind, TransactionManagers managers) {
+    return managers.of(kind).stream().flatMap(bean -> bean.declaration().stream()).findFirst();
+  }
+
+  private static String message(ManagerLookup lookup) {
+    TransactionManagers managers = lookup.managers();
+    if (lookup.seeker() == Seeker.REPOSITORIES) {
+      return ofRepositories(lookup);
+    }
+    String subject =
+        switch (lookup.seeker()) {
+          case ANNOTATION, REPOSITORIES -> "@Transactional";
+          case INJECTION -> "The injected PlatformTransactionManager";
+          case TEMPLATE -> "The injected TransactionTemplate";
+          case JOOQ -> "Spring Boot's setup of jOOQ";
+        };
+    return switch (lookup.result()) {
+      case KAFKA -> subject + " opens a Kafka transaction, but none for the database writes in it.";
+      case MISSING ->
+          "%s asks for the manager '%s', but no bean has that name."
+              .formatted(subject, lookup.name().orElseThrow());
+      case AMBIGUOUS ->
+          "%s %s, but %s."
+              .formatted(
+                  subject,
+                  lookup.seeker() == Seeker.ANNOTATION
+                      ? "names no manager"
+                      : "needs a single manager",
+                  rivals(managers.candidates()));
+    };
+  }
+
+  private static String rivals(List<Bean> candidates) {
+    List<Kind> kinds = candidates.stream().map(Bean::kind).sorted().toList();
+    if (candidates.get(0).primary()) {
+      return ManagerAdvice.names(candidates, "and") + " are primary";
+    }
+    return kinds.equals(List.of(Kind.KAFKA, Kind.DATABASE))
+        ? "both the database and Kafka have one"
+        : "there are " + candidates.size() + " and none is primary";
+  }
+
+  private static String ofRepositories(ManagerLookup lookup) {
+    if (lookup.result() == Result.KAFKA) {
+      return "Spring Data's repositories get Kafka's manager, because it is named 'transactionManager'.";
+    }
+    return "Spring Data's repositories need a bean 'transactionManager', but %s."
+        .formatted(
+            lookup.managers().ofStore().stream()
+                .findFirst()
+                .map(bean -> "the manager is named '%s'".formatted(ManagerAdvice.nameOf(bean)))
+                .orElse("Spring Boot creates none beside this manager"));
+  }
+
+  private static String why(ManagerLookup lookup) {
+    return consequence(lookup)
+        + lookup
+            .unread()
+            .map(" This is only an info because %s may declare the bean."::formatted)
+            .orElse("");
+  }
+
+  private static String consequence(ManagerLookup lookup) {
+    TransactionManagers managers = lookup.managers();
+    boolean jpa = managers.store() == TransactionManagers.Store.JPA;
+    String displaced =
+        managers.lackDatabaseManager()
+                && lookup.name().stream().allMatch(TransactionManagers.DEFAULT_NAME::equals)
+            ? "Spring Boot creates no %s transaction manager beside a %sKafka one. "
+                .formatted(
+                    jpa ? "JPA" : "JDBC",
+                    declarationOf(Kind.KAFKA, managers).isPresent() ? "declared " : "")
+            : "";
+    if (lookup.result() == Result.KAFKA) {
+      return displaced
+          + (jpa
+              ? "Each write through JPA throws TransactionRequiredException."
+              : "Each statement commits on its own and is not rolled back.");
+    }
+    return switch (lookup.seeker()) {
+      case ANNOTATION ->
+          lookup.result() == Result.AMBIGUOUS
+              ? "Every such method in the application throws NoUniqueBeanDefinitionException."
+              : displaced + "Each call throws NoSuchBeanDefinitionException.";
+      case REPOSITORIES ->
+          "The service starts, and each save throws NoSuchBeanDefinitionException.";
+      case TEMPLATE ->
+          "Spring Boot then creates no TransactionTemplate, so the service does not start.";
+      case INJECTION, JOOQ -> "The service does not start.";
+    };
   }
 }

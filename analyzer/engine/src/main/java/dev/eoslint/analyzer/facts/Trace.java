@@ -12,6 +12,7 @@ import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.knowledge.names.Guesser;
 import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.CallStep;
+import dev.eoslint.analyzer.model.ManagerLookup;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.UsedGuess;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -38,7 +39,8 @@ public final class Trace {
 
   private final Map<Place, TracedStep> steps = new LinkedHashMap<>();
   private final Map<Integer, Fork> forks = new HashMap<>();
-  private final Map<MethodSymbol, Site> kafkaByDefault = new HashMap<>();
+  private final Map<MethodSymbol, ManagerLookup> kafkaByDefault = new HashMap<>();
+  private final Map<Site, ManagerLookup> kafkaTemplates = new HashMap<>();
   private final Map<MethodSymbol, Site> afterCommit = new HashMap<>();
   private Optional<Delivery> delivery = Optional.empty();
 
@@ -222,14 +224,31 @@ public final class Trace {
     return delivery;
   }
 
-  /** Says that {@code annotation} names no manager and gets Kafka's instead of the database's. */
-  public void markKafkaByDefault(MethodSymbol method, Site annotation) {
-    kafkaByDefault.put(method, annotation);
+  /** Says that the annotation of {@code method} gets Kafka's manager instead of the database's. */
+  public void markKafkaByDefault(MethodSymbol method, ManagerLookup lookup) {
+    kafkaByDefault.put(method, lookup);
   }
 
-  /** Returns the outermost such annotation around {@code step}. */
-  public Optional<Site> kafkaByDefault(TracedStep step) {
-    return outermost(kafkaByDefault, step.frame());
+  /** Says the same of the {@code TransactionTemplate} that is executed at {@code call}. */
+  public void markKafkaByDefault(Site call, ManagerLookup lookup) {
+    kafkaTemplates.put(call, lookup);
+  }
+
+  /**
+   * Returns such a lookup around {@code step}, unless code has opened a database transaction there
+   * with a manager of its own.
+   */
+  public Optional<ManagerLookup> kafkaByDefault(TracedStep step) {
+    Optional<TransactionBoundary> database = step.transactions().database();
+    if (database.isPresent()) {
+      return Optional.ofNullable(kafkaTemplates.get(database.get().site()));
+    }
+    return outermost(kafkaByDefault, step.frame())
+        .or(
+            () ->
+                step.frame().path().stream()
+                    .flatMap(call -> Stream.ofNullable(kafkaTemplates.get(call.site())))
+                    .findFirst());
   }
 
   /** Says that a framework calls {@code method} only after a transaction has committed. */
@@ -242,7 +261,7 @@ public final class Trace {
     return outermost(afterCommit, frame);
   }
 
-  private static Optional<Site> outermost(Map<MethodSymbol, Site> marks, Frame frame) {
+  private static <T> Optional<T> outermost(Map<MethodSymbol, T> marks, Frame frame) {
     return frame.entered().stream().filter(marks::containsKey).findFirst().map(marks::get);
   }
 

@@ -510,34 +510,24 @@ public sealed interface DeliveryHazard {
    * @param site the annotation
    * @param write a write that commits on its own under the Kafka manager; empty if the framework
    *     cannot choose a manager at all
-   * @param tie the details if it cannot choose
+   * @param lookup the details
    */
-  record UnnamedManager(Site site, Optional<Site> write, @Internal Optional<Tie> tie)
+  record UnnamedManager(Site site, Optional<Site> write, @Internal Optional<ManagerLookup> lookup)
       implements DeliveryHazard {
-    /** Creates a hazard without the details of a tie. */
+    /** Creates a hazard without the details. */
     public UnnamedManager(Site site, Optional<Site> write) {
       this(site, write, Optional.empty());
     }
-
-    /**
-     * Two managers of which neither is primary.
-     *
-     * @param application the root of the module that has them
-     * @param databaseManager its bean method; empty if Spring Boot creates it, which it does for
-     *     JPA
-     * @param followed whether the annotation was met in a listener or on the way to a send
-     */
-    @Internal
-    public record Tie(String application, Optional<Site> databaseManager, boolean followed) {}
   }
 
-  /**
-   * No transaction manager has the name that the repositories of Spring Data ask for.
-   *
-   * @param site the bean that takes the place of Spring Boot's manager
-   */
+  /** A bean, or an annotation that names a manager, does not get the one that it needs. */
   @Internal
-  record MisnamedManager(Site site, String name) implements DeliveryHazard {}
+  record UnfitManager(ManagerLookup lookup) implements DeliveryHazard {
+    @Override
+    public Site site() {
+      return lookup.site();
+    }
+  }
 
   /**
    * A transactional template sends while no transaction is open, and so throws.

@@ -3,6 +3,12 @@ package dev.eoslint.analyzer.model;
 /** What the code around a finding must be like for a {@link Cure} to work. */
 @Internal
 public enum Precondition {
+  /** A second bean of one name keeps the application from starting. */
+  MANAGER_NAME_FREE("no bean is named transactionManager"),
+  /** Two primary managers are as ambiguous as none. */
+  NO_PRIMARY_MANAGER("no other transaction manager is primary"),
+  /** A manager covers only the data source or entity manager factory that it is given. */
+  ONE_DATABASE_TO_MANAGE("the application has one database"),
   /** A transaction is bound to its thread, so it does not cover work that is handed to another. */
   WORK_ON_LISTENER_THREAD("the listener does its work on its own thread");
 

@@ -165,6 +165,8 @@ record DatabaseHazards(Trace trace, Producers producers) {
   private Stream<DeliveryHazard> withoutDatabaseManager(TracedStep write) {
     return trace.kafkaByDefault(write).stream()
         .map(
-            annotation -> new DeliveryHazard.UnnamedManager(annotation, Optional.of(write.site())));
+            lookup ->
+                new DeliveryHazard.UnnamedManager(
+                    lookup.site(), Optional.of(write.site()), Optional.of(lookup)));
   }
 }

@@ -1,239 +1,216 @@
 package dev.eoslint.analyzer.dialect.spring;
 
+import static dev.eoslint.analyzer.model.TransactionManagers.DEFAULT_NAME;
+import static dev.eoslint.analyzer.model.TransactionManagers.KAFKA_NAME;
+
 import dev.eoslint.analyzer.dialect.inject.AnnotationValue;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
-import dev.eoslint.analyzer.dialect.spring.bean.ConditionalBeans;
+import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotation;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
-import dev.eoslint.analyzer.dialect.spring.boot.BootSettings;
-import dev.eoslint.analyzer.engine.query.CalledNames;
-import dev.eoslint.analyzer.ir.Annotation;
-import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.knowledge.names.Guess;
-import dev.eoslint.analyzer.knowledge.names.LibraryName;
-import dev.eoslint.analyzer.model.DeliveryHazard.UnnamedManager;
+import dev.eoslint.analyzer.dialect.spring.delivery.ProxyAnnotations;
+import dev.eoslint.analyzer.dialect.spring.manager.ManagerBeans;
+import dev.eoslint.analyzer.dialect.spring.manager.ManagerDoubts;
+import dev.eoslint.analyzer.dialect.spring.manager.ManagerKinds;
+import dev.eoslint.analyzer.model.ManagerLookup;
+import dev.eoslint.analyzer.model.ManagerLookup.Result;
+import dev.eoslint.analyzer.model.ManagerLookup.Seeker;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.TransactionManagers;
+import dev.eoslint.analyzer.model.TransactionManagers.Bean;
+import dev.eoslint.analyzer.model.TransactionManagers.Kind;
+import dev.eoslint.analyzer.project.AnalysisUnit;
 import dev.eoslint.analyzer.source.Deferred;
-import dev.eoslint.analyzer.symbols.JavaProject;
-import dev.eoslint.analyzer.symbols.JavaType;
-import dev.eoslint.analyzer.symbols.MethodSymbol;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
- * Decides which transaction manager a {@code @Transactional} method gets.
+ * Decides which transaction manager a lookup gets, and whether it fails. A tie is visible in the
+ * code, whereas a missing manager needs proof that nothing unread declares it.
  *
- * <p>Source: {@code TransactionAspectSupport.determineTransactionManager}. Spring Boot creates its
- * JPA manager before Kafka's, and its JDBC manager only if no other one exists.
+ * <p>Source: {@code TransactionAspectSupport.determineTransactionManager}.
  */
 final class KafkaManagers {
-  private static final Set<String> JPA_TYPES = Set.of("JpaRepository", "EntityManager");
-
   private final SpringBeans beans;
   private final ModuleContext module;
-  private final Deferred<Boolean> usesJpa = new Deferred<>(this::findJpa);
-  private final Deferred<Manager> byDefault = new Deferred<>(this::findDefault);
-  private final Deferred<Optional<SpringBeans.Bean>> misnamed = new Deferred<>(this::findMisnamed);
-
-  /** The kind of manager that a method gets. */
-  enum Manager {
-    KAFKA,
-    DATABASE,
-    /** A chain that begins Kafka's transaction first, and so commits it last. */
-    KAFKA_AROUND_DATABASE,
-    /** A chain in the other order. */
-    DATABASE_AROUND_KAFKA,
-    /** Several managers qualify, so that the call fails. */
-    AMBIGUOUS,
-    UNKNOWN
-  }
+  private final Deferred<TransactionManagers> all;
+  private final Deferred<Boolean> together;
+  private final Deferred<Optional<String>> unread;
+  private final Deferred<Boolean> tied = new Deferred<>(this::findTie);
+  private final Deferred<Kind> byDefault = new Deferred<>(this::findDefault);
 
   KafkaManagers(SpringBeans beans, ModuleContext module) {
     this.beans = beans;
     this.module = module;
+    ManagerDoubts doubts = new ManagerDoubts(beans, module);
+    this.all = new Deferred<>(new ManagerBeans(beans, module)::list);
+    this.together = new Deferred<>(() -> doubts.existTogether(all.get()));
+    this.unread = new Deferred<>(doubts::unread);
   }
 
-  /** Returns the manager of an annotation that gives this name, or none. */
-  Manager select(Optional<AnnotationValue> name) {
-    return name.isEmpty()
-        ? byDefault.get()
-        : name.get().text().map(this::named).orElse(Manager.UNKNOWN);
-  }
-
-  /** Describes the managers among which an annotation without a name cannot choose. */
-  UnnamedManager.Tie tie(boolean followed) {
-    return new UnnamedManager.Tie(
-        module.unit().main().root(),
-        declared().stream()
-            .filter(bean -> kindOf(bean) == Manager.DATABASE)
-            .map(SpringBeans.Bean::site)
-            .findFirst(),
-        followed);
-  }
-
-  /** Returns whether the database would have a manager if Kafka had none. */
-  boolean displacesJdbcManager() {
-    return !usesJpa.get()
-        && declared().stream().allMatch(bean -> kindOf(bean) == Manager.KAFKA)
-        && beans.mentions(
-            "JdbcTemplate", "NamedParameterJdbcTemplate", "JdbcClient", "DSLContext", "ibatis");
+  TransactionManagers all() {
+    return all.get();
   }
 
   /**
-   * A method whose manager is missing never runs, so Boot's names hold without visible settings.
+   * Returns the manager of an annotation that gives this name, or none. If the lookup fails, it is
+   * the manager that the fix supplies, so that the first run shows the method's other findings.
    */
-  private Manager named(String name) {
+  Kind select(Optional<AnnotationValue> name) {
+    return name.isEmpty()
+        ? byDefault.get()
+        : name.get().text().map(this::named).orElse(Kind.UNKNOWN);
+  }
+
+  private Kind named(String name) {
     return beans.named(name).stream()
         .findFirst()
-        .map(KafkaManagers::kindOf)
+        .map(ManagerKinds::of)
         .orElseGet(
             () ->
                 switch (name) {
-                  case "kafkaTransactionManager" -> Manager.KAFKA;
-                  case "transactionManager" -> Manager.DATABASE;
-                  default -> Manager.UNKNOWN;
+                  case KAFKA_NAME -> Kind.KAFKA;
+                  case DEFAULT_NAME -> Kind.DATABASE;
+                  default -> Kind.UNKNOWN;
                 });
   }
 
-  /** Returns the database's manager if the repositories of Spring Data cannot find it. */
-  Optional<SpringBeans.Bean> misnamed() {
-    return misnamed.get();
-  }
-
-  /** They ask for "transactionManager", and Spring Boot creates none beside a declared manager. */
-  private Optional<SpringBeans.Bean> findMisnamed() {
-    return declared().stream()
-        .filter(
-            bean ->
-                kindOf(bean) == Manager.DATABASE && !ConditionalBeans.isConditional(bean.method()))
-        .filter(
-            bean ->
-                bean.method().declaration().annotations().stream()
-                    .noneMatch(each -> each.simpleName().equals("Qualifier")))
-        .findFirst()
-        .filter(
-            any ->
-                beans.named("transactionManager").isEmpty()
-                    && !beans.mentions(
-                        "transactionManagerRef", "enableDefaultTransactions", "ImportResource")
-                    && (beans.mentions("JpaRepository")
-                        || (beans.mentions("CrudRepository", "ListCrudRepository")
-                            && (usesJpa.get()
-                                || module
-                                    .project()
-                                    .usesPackage("org.springframework.data.relational")))));
-  }
-
-  private Manager findDefault() {
-    List<SpringBeans.Bean> declared = declared();
-    Optional<SpringBeans.Bean> primary =
-        declared.stream().filter(SpringBeans.Bean::isPrimary).findFirst();
-    if (primary.isPresent()) {
-      return kindOf(primary.get());
+  private Kind findDefault() {
+    List<Kind> kinds = all().candidates().stream().map(Bean::kind).distinct().toList();
+    if (kinds.isEmpty() || (isAmbiguousAnnotation() && kinds.contains(Kind.DATABASE))) {
+      return Kind.DATABASE;
     }
-    Set<Manager> kinds =
-        declared.stream().map(KafkaManagers::kindOf).collect(Collectors.toCollection(HashSet::new));
-    if (bootHasManager()) {
-      kinds.add(Manager.KAFKA);
-    }
-    if (kinds.isEmpty() || usesJpa.get()) {
-      kinds.add(Manager.DATABASE);
-    }
-    if (kinds.size() == 1) {
-      return kinds.iterator().next();
-    }
-    return (declared.isEmpty() || areAllCandidates(declared))
-            && !beans.mentions("TransactionManagementConfigurer")
-        ? Manager.AMBIGUOUS
-        : Manager.UNKNOWN;
-  }
-
-  /** The lookup is by type, so the name "transactionManager" does not break the tie. */
-  private static boolean areAllCandidates(List<SpringBeans.Bean> declared) {
-    return declared.stream()
-            .map(KafkaManagers::kindOf)
-            .collect(Collectors.toSet())
-            .equals(Set.of(Manager.KAFKA, Manager.DATABASE))
-        && declared.stream().map(bean -> bean.method().owner()).distinct().count() == 1
-        && declared.stream()
-            .map(SpringBeans.Bean::method)
-            .allMatch(
-                method ->
-                    !ConditionalBeans.isConditional(method)
-                        && method.owner().declaration().annotation("Configuration").isPresent()
-                        && method.declaration().annotations().stream()
-                            .allMatch(KafkaManagers::keepsCandidate));
-  }
-
-  private static boolean keepsCandidate(Annotation annotation) {
-    return !annotation.simpleName().equals("Fallback")
-        && annotation.member("autowireCandidate").isEmpty()
-        && annotation.member("defaultCandidate").isEmpty();
-  }
-
-  private List<SpringBeans.Bean> declared() {
-    return beans.endingWith("TransactionManager");
-  }
-
-  private boolean bootHasManager() {
-    return BootSettings.hasManager(module.configurations().springEnvironment());
+    return kinds.size() > 1 || mayHaveUnseenDatabaseManager() ? Kind.UNKNOWN : kinds.get(0);
   }
 
   /**
-   * A bean is often declared as a {@code PlatformTransactionManager}, so what it creates counts
-   * too.
+   * JPA cannot write without its manager, so where none is in view, unread code is likely to add
+   * it.
    */
-  private static Manager kindOf(SpringBeans.Bean bean) {
-    List<String> types =
-        Stream.concat(
-                Stream.of(bean.type().simpleName()),
-                CalledNames.in(bean.method().declaration()).stream()
-                    .filter(name -> name.startsWith(CalledNames.ofCreation(""))))
-            .filter(name -> name.endsWith("TransactionManager"))
-            .toList();
-    if (types.stream().anyMatch(type -> type.contains("Chained"))) {
-      return chainIn(bean.method());
-    }
-    return types.stream().anyMatch(type -> type.contains("Kafka"))
-        ? Manager.KAFKA
-        : Manager.DATABASE;
+  private boolean mayHaveUnseenDatabaseManager() {
+    return all().store() == TransactionManagers.Store.JPA
+        && all().lackDatabaseManager()
+        && !all().candidates().get(0).primary()
+        && (unread.get().isPresent() || !together.get());
   }
 
-  /** Knows a chain of two managers, of which one is Kafka's. */
-  private static Manager chainIn(MethodSymbol method) {
-    List<Boolean> kafka =
-        method
-            .find(Expression.Creation.class)
-            .filter(creation -> creation.type().simpleName().contains("Chained"))
-            .flatMap(creation -> creation.arguments().stream())
-            .map(argument -> isKafkaManager(argument, method))
-            .toList();
-    if (kafka.equals(List.of(true, false))) {
-      return Manager.KAFKA_AROUND_DATABASE;
-    }
-    return kafka.equals(List.of(false, true)) ? Manager.DATABASE_AROUND_KAFKA : Manager.UNKNOWN;
+  /** The lookup is by type, so the name "transactionManager" does not break the tie. */
+  private boolean findTie() {
+    return all().candidates().size() > 1 && together.get() && !beans.mentions("ImportResource");
   }
 
-  private static boolean isKafkaManager(Expression argument, MethodSymbol method) {
-    String name = "";
-    if (argument instanceof Expression.Name variable) {
-      name =
-          method.part(variable).type().map(JavaType::simpleName).orElse("") + variable.identifier();
-    } else if (argument instanceof Expression.Call call) {
-      name = call.name();
-    } else if (argument instanceof Expression.Creation creation) {
-      name = creation.type().simpleName();
-    }
-    return Guess.KAFKA_NAME.matches(name);
+  private boolean isAmbiguousAnnotation() {
+    return tied.get() && !beans.mentions("TransactionManagementConfigurer");
   }
 
-  private boolean findJpa() {
-    JavaProject project = module.project();
-    return JPA_TYPES.stream().anyMatch(beans::mentions)
-        || project.filesContaining("persistence").stream()
-            .anyMatch(file -> LibraryName.JPA_PACKAGE.matches(project.contentOf(file)))
-        || module.dependencies().artifacts().stream().anyMatch(LibraryName.JPA_ARTIFACT::matches);
+  /** Returns the lookup of an annotation if it throws. */
+  Optional<ManagerLookup> failureOf(MergedAnnotation annotation) {
+    Optional<AnnotationValue> name = ProxyAnnotations.managerName(annotation);
+    if (name.isPresent()) {
+      return name.get().text().flatMap(text -> missing(annotation.site(), Seeker.ANNOTATION, text));
+    }
+    return isAmbiguousAnnotation()
+        ? ambiguous(annotation.site(), Seeker.ANNOTATION)
+        : Optional.empty();
+  }
+
+  /** Returns the lookup of an annotation if it gets Kafka's manager for want of the database's. */
+  Optional<ManagerLookup> displacementOf(MergedAnnotation annotation) {
+    Optional<AnnotationValue> name = ProxyAnnotations.managerName(annotation);
+    Optional<String> text = name.flatMap(AnnotationValue::text);
+    return (name.isEmpty() || text.equals(Optional.of(DEFAULT_NAME))) && select(name) == Kind.KAFKA
+        ? displaced(annotation.site(), Seeker.ANNOTATION, text)
+        : Optional.empty();
+  }
+
+  /**
+   * Returns the lookup if Kafka's manager is the only one, although there is a database. What is
+   * injected may come from anywhere, so it needs the same proof as a missing manager.
+   */
+  Optional<ManagerLookup> displaced(Site site, Seeker seeker, Optional<String> name) {
+    boolean injected = seeker != Seeker.ANNOTATION;
+    if (!all().lackDatabaseManager()
+        || tied.get()
+        || mayHaveUnseenDatabaseManager()
+        || (injected && !isOneBootApplication())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        lookup(site, seeker, name, Result.KAFKA, injected ? unread.get() : Optional.empty()));
+  }
+
+  /** Returns the lookup by type if it finds several managers. */
+  Optional<ManagerLookup> ambiguous(Site site, Seeker seeker) {
+    if (!tied.get()) {
+      return Optional.empty();
+    }
+    // A library may declare the template that Boot does not create.
+    Optional<String> doubt = seeker == Seeker.TEMPLATE ? unread.get() : Optional.empty();
+    return Optional.of(lookup(site, seeker, Optional.empty(), Result.AMBIGUOUS, doubt));
+  }
+
+  /** Returns the lookup of the repositories if their name is that of Kafka's manager. */
+  Optional<ManagerLookup> kafkaAsDefaultName() {
+    return all()
+        .named(DEFAULT_NAME)
+        .filter(bean -> bean.kind() == Kind.KAFKA && together.get())
+        .flatMap(Bean::declaration)
+        .map(
+            site ->
+                lookup(
+                    site,
+                    Seeker.REPOSITORIES,
+                    Optional.of(DEFAULT_NAME),
+                    Result.KAFKA,
+                    Optional.empty()));
+  }
+
+  /**
+   * Returns the lookup of {@code name} if no bean has it. Without any manager, Spring ignores
+   * {@code @Transactional}, or a dependency that is not seen brings the database's.
+   */
+  Optional<ManagerLookup> missing(Site site, Seeker seeker, String name) {
+    if (all().beans().isEmpty()
+        || all().named(name).isPresent()
+        || !beans.named(name).isEmpty()
+        || name.isEmpty()
+        || name.contains("{")) {
+      return Optional.empty();
+    }
+    boolean renamed = seeker == Seeker.REPOSITORIES && !all().of(Kind.DATABASE).isEmpty();
+    if (renamed && !beans.mentions("ImportResource") && hasUnconditionalDatabaseManager()) {
+      return Optional.of(lookup(site, seeker, Optional.of(name), Result.MISSING, Optional.empty()));
+    }
+    // Where unread code may declare a name, only one that Boot would have defined is worth a
+    // remark.
+    boolean displaced =
+        name.equals(DEFAULT_NAME) || (name.equals(KAFKA_NAME) && !all().of(Kind.KAFKA).isEmpty());
+    boolean worthReporting =
+        displaced ? isOneBootApplication() : unread.get().isEmpty() && seesSettingsFor(name);
+    return worthReporting && together.get()
+        ? Optional.of(lookup(site, seeker, Optional.of(name), Result.MISSING, unread.get()))
+        : Optional.empty();
+  }
+
+  private boolean hasUnconditionalDatabaseManager() {
+    return new ManagerBeans(beans, module)
+        .declared().stream()
+            .anyMatch(bean -> !bean.isConditional() && ManagerKinds.of(bean) == Kind.DATABASE);
+  }
+
+  private boolean seesSettingsFor(String name) {
+    return !name.equals(KAFKA_NAME)
+        || (module.configurations().springEnvironment().complete()
+            && !module.configurations().hasUnreadPropertySources());
+  }
+
+  private boolean isOneBootApplication() {
+    return module.unit().kind() == AnalysisUnit.Kind.APPLICATION
+        && beans.mentions("SpringBootApplication")
+        && beans.applications().all().size() <= 1;
+  }
+
+  private ManagerLookup lookup(
+      Site site, Seeker seeker, Optional<String> name, Result result, Optional<String> doubt) {
+    return new ManagerLookup(site, seeker, name, result, all(), /* followed= */ false, doubt);
   }
 }

@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.dialect.spring;
 
-import dev.eoslint.analyzer.dialect.inject.AnnotationValue;
 import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotation;
 import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotations;
 import dev.eoslint.analyzer.dialect.spring.delivery.ProxyAnnotations;
@@ -13,7 +12,6 @@ import dev.eoslint.analyzer.facts.Fork;
 import dev.eoslint.analyzer.facts.ScopeFact;
 import dev.eoslint.analyzer.facts.TransactionBoundary;
 import dev.eoslint.analyzer.facts.Transactions;
-import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
@@ -128,32 +126,23 @@ final class MethodProxies implements FrameworkModel {
                 .boundary()
                 .filter(outer -> outer.kind() != TransactionBoundary.Kind.SUSPENDED)
                 .isPresent();
-    managers
-        .misnamed()
-        .ifPresent(
-            bean ->
-                facts.addHazard(
-                    new DeliveryHazard.MisnamedManager(bean.site(), bean.names().get(0))));
-    Optional<AnnotationValue> name = ProxyAnnotations.managerName(annotation);
     Optional<Frame.EnclosingScope> database =
         joins
             ? Optional.empty()
             : Optional.of(boundary(TransactionBoundary.Kind.DATABASE, annotation, frame));
-    return switch (managers.select(name)) {
-      case KAFKA ->
-          kafkaTransaction(annotation, frame, name.isEmpty() && managers.displacesJdbcManager());
+    managers
+        .failureOf(annotation)
+        .ifPresent(lookup -> facts.addHazard(lookup.asFollowed().asHazard()));
+    managers
+        .displacementOf(annotation)
+        .ifPresent(
+            lookup -> facts.trace().markKafkaByDefault(frame.method().orElseThrow(), lookup));
+    return switch (managers.select(ProxyAnnotations.managerName(annotation))) {
+      case KAFKA -> kafkaTransaction(annotation, frame);
       case DATABASE -> database;
-      case KAFKA_AROUND_DATABASE -> nested(kafkaTransaction(annotation, frame, false), database);
-      case DATABASE_AROUND_KAFKA -> nested(database, kafkaTransaction(annotation, frame, false));
+      case KAFKA_AROUND_DATABASE -> nested(kafkaTransaction(annotation, frame), database);
+      case DATABASE_AROUND_KAFKA -> nested(database, kafkaTransaction(annotation, frame));
       case UNKNOWN -> Optional.of(boundary(TransactionBoundary.Kind.UNKNOWN, annotation, frame));
-      case AMBIGUOUS -> {
-        facts.addHazard(
-            new DeliveryHazard.UnnamedManager(
-                annotation.site(),
-                Optional.empty(),
-                Optional.of(managers.tie(/* followed= */ true))));
-        yield Optional.of(boundary(TransactionBoundary.Kind.UNKNOWN, annotation, frame));
-      }
     };
   }
 
@@ -165,10 +154,7 @@ final class MethodProxies implements FrameworkModel {
   }
 
   private Optional<Frame.EnclosingScope> kafkaTransaction(
-      MergedAnnotation annotation, Frame frame, boolean byDefault) {
-    if (byDefault) {
-      facts.trace().markKafkaByDefault(frame.method().orElseThrow(), annotation.site());
-    }
+      MergedAnnotation annotation, Frame frame) {
     if (frame.isIn(ScopeFact.class)) {
       return Optional.empty();
     }

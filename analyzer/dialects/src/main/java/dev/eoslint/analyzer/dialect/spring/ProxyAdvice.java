@@ -70,7 +70,7 @@ record ProxyAdvice(KafkaManagers managers, Databases databases, Transactionals t
       case KAFKA -> List.of(Resource.KAFKA);
       case KAFKA_AROUND_DATABASE -> List.of(Resource.KAFKA, Resource.DATABASE);
       case DATABASE_AROUND_KAFKA -> List.of(Resource.DATABASE, Resource.KAFKA);
-      case DATABASE, AMBIGUOUS, UNKNOWN -> List.of(Resource.DATABASE);
+      case DATABASE, UNKNOWN -> List.of(Resource.DATABASE);
     };
   }
 

@@ -42,6 +42,7 @@ final class SpringApplication implements DialectSession {
   private final SpringBeans beans;
   private final Databases databases;
   private final KafkaManagers managers;
+  private final ManagerUsers managerUsers;
   private final EventSemantics events;
   private final ProducerFactories producers;
   private final AutoConfiguration boot;
@@ -56,6 +57,7 @@ final class SpringApplication implements DialectSession {
     this.module = module;
     this.beans = new SpringBeans(module);
     this.managers = new KafkaManagers(beans, module);
+    this.managerUsers = new ManagerUsers(module, beans, managers);
     this.databases = new Databases(beans, module.facts());
     this.producers = new ProducerFactories(module.facts());
     this.boot = new AutoConfiguration(beans, module.configurations(), producers, module.facts());
@@ -80,6 +82,7 @@ final class SpringApplication implements DialectSession {
         new ConfigLookups(module.configurations()),
         events,
         new Synchronizations(),
+        managerUsers,
         databases);
   }
 
@@ -159,7 +162,7 @@ final class SpringApplication implements DialectSession {
     producers.all().forEach(ignored::addTo);
     listeners.consumers().forEach(ignored::addTo);
     requirements.finish(isFollowed);
-    new AmbiguousTransactionals(module, beans, managers).report();
+    managerUsers.report();
     beans.xml().gaps().forEach(module.facts()::addGap);
     new PostProcessors(beans).addGaps(module.facts().flows().all());
     new KafkaStarter(module, beans).check(boot);

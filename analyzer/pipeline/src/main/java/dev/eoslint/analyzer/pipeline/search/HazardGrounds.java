@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.model.FailureHandler;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Grounds.Doubt;
 import dev.eoslint.analyzer.model.Grounds.Harm;
+import dev.eoslint.analyzer.model.ManagerLookup;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.gap.SecondaryGaps;
 import dev.eoslint.analyzer.pipeline.program.Accesses;
@@ -102,19 +103,37 @@ public record HazardGrounds(List<DeliveryHazard> all) {
         && flow.origin().declaration().contains(site)) {
       return Grounds.broken(Harm.DUPLICATE, site, "The framework consumes this retry topic too.");
     } else if (hazard instanceof DeliveryHazard.UnnamedManager unnamed
-        && unnamed.tie().filter(DeliveryHazard.UnnamedManager.Tie::followed).isPresent()
+        && unnamed.write().isEmpty()) {
+      return unnamed.lookup().map(lookup -> ofLookup(lookup, code)).orElse(Grounds.NONE);
+    } else if (hazard instanceof DeliveryHazard.UnfitManager unfit) {
+      return ofLookup(unfit.lookup(), code);
+    }
+    return Grounds.NONE;
+  }
+
+  private static Grounds ofLookup(ManagerLookup lookup, FlowCode code) {
+    Site site = lookup.site();
+    if (lookup.seeker().asksAtStartup()) {
+      return neverWorks(site, "No single transaction manager fits, so the service does not start.");
+    } else if (lookup.followed()
         && code.methods().stream()
             .anyMatch(method -> method.owner().declaration().site().contains(site))) {
       return neverWorks(
-          site, "The transaction manager of this method is ambiguous, so the call throws.");
-    } else if (hazard instanceof DeliveryHazard.MisnamedManager
+          site,
+          "The transaction manager of this method is %s, so the call throws."
+              .formatted(
+                  lookup.result() == ManagerLookup.Result.MISSING ? "missing" : "ambiguous"));
+    } else if (lookup.seeker() == ManagerLookup.Seeker.REPOSITORIES
         && code.has(
             event ->
                 Accesses.effectOf(event)
                     .filter(effect -> effect.kind().domain() == FailureDomain.RELATIONAL_DATABASE)
                     .isPresent())) {
       return neverWorks(
-          site, "Repositories do not find this transaction manager, so their calls throw.");
+          site,
+          lookup.result() == ManagerLookup.Result.MISSING
+              ? "Repositories do not find this transaction manager, so their calls throw."
+              : "Repositories get this Kafka transaction manager, which does not cover their writes.");
     }
     return Grounds.NONE;
   }

@@ -19,6 +19,6 @@ public class Returns {
   public void close(String id) {
     Loan loan = loans.findById(id).orElseThrow();
     loan.close();
-    kafka.send("loans-closed", id);
+    kafka.send("loans-closed", id); // expect: dual-write (info)
   }
 }

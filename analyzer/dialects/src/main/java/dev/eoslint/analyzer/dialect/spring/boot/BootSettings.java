@@ -373,6 +373,14 @@ public final class BootSettings {
                     .isPresent());
   }
 
+  /** Returns the first setting that makes Boot define its Kafka transaction manager. */
+  public static Optional<Site> prefixSite(SpringEnvironment environment) {
+    return environment.views().stream()
+        .flatMap(view -> view.find(PREFIX).stream())
+        .map(property -> property.site())
+        .findFirst();
+  }
+
   /** Returns whether Boot defines its Kafka transaction manager in any view. */
   public static boolean hasManager(SpringEnvironment environment) {
     return environment.views().stream().anyMatch(BootSettings::hasManager);

@@ -1,0 +1,9 @@
+package example.library;
+
+import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
+
+@Entity
+class Loan {
+  @Id String id;
+}
