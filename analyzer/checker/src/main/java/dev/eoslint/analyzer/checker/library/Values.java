@@ -31,6 +31,10 @@ public final class Values {
     return Sequence.list(elements);
   }
 
+  public static Val optional(Val content) {
+    return Sequence.optional(content);
+  }
+
   public static Aggregate map(Map<Val, Val> entries) {
     Table table = new Table(false);
     entries.forEach(table::put);

@@ -67,13 +67,19 @@ final class Lookups {
     return Optional.of(
         Values.list(
             ids.elements().stream()
-                .map(id -> check(check, step, Data.of("", id), List.of(), state))
+                .map(id -> check(check, step, call, Data.of("", id), List.of(), state))
                 .filter(row -> row instanceof Data found && found.is(Data.YES))
                 .toList()));
   }
 
   /** Returns the answer of a lookup, or of a write that says whether it has changed anything. */
-  Val check(Step.Check check, Step step, Data key, List<List<Val>> rows, Durable state) {
+  Val check(
+      Step.Check check,
+      Step step,
+      LibraryCall call,
+      Data key,
+      List<List<Val>> rows,
+      Durable state) {
     Data answer =
         new Data(
             key.records(),
@@ -114,7 +120,7 @@ final class Lookups {
     } else if (check.claims()) {
       return found;
     } else if (!check.returned().isEmpty()) {
-      return valueOf(check, found, columns);
+      return valueOf(check, call, found, columns);
     } else if (found.is(Data.YES) && check.scalar()) {
       found = found.madeOf(new Ingredient.Answer(check.store(), true));
     }
@@ -168,13 +174,17 @@ final class Lookups {
   }
 
   /** Returns the value of the one column that a lookup selects. */
-  private static Val valueOf(Step.Check check, Data answer, Map<String, Cell> columns) {
+  private Val valueOf(Step.Check check, LibraryCall call, Data answer, Map<String, Cell> columns) {
     Optional<Cell> cell = StoredColumns.cell(columns, check.returned());
     if (cell.isEmpty()) {
       return answer.madeOf(new Ingredient.Column(check.store(), check.returned()));
     }
-    return cell.flatMap(Cell::constant)
-        .filter(any -> !check.byState())
+    Optional<Val> recalled =
+        answer.is(Data.YES)
+            ? machine.storedValues.recall(check, call, cell.get().given(), answer)
+            : Optional.empty();
+    return recalled
+        .or(() -> cell.flatMap(Cell::constant).filter(any -> !check.byState()))
         .orElse(answer.with(Data.STALE));
   }
 

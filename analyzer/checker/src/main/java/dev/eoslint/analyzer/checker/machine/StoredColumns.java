@@ -37,18 +37,25 @@ public final class StoredColumns {
    * @param possible the constants among which an undecided condition has chosen its value
    * @param filled whether its value is a time or a random one, and so not {@code null}
    * @param overwrites whether the write has changed a row that was there
+   * @param given the parameters of its statement
    */
   record Cell(
       Optional<Val> constant,
       Set<Ingredient> possible,
       boolean filled,
       boolean overwrites,
-      Site write)
+      Site write,
+      StoredValues.Given given)
       implements Val {}
 
   /** Returns the change that a write makes with its details and these fields of an entity. */
   static UnaryOperator<Durable> writing(
-      Step.Write write, Site site, int record, Map<String, Val> fields, boolean overwrites) {
+      Step.Write write,
+      Site site,
+      int record,
+      Map<String, Val> fields,
+      boolean overwrites,
+      StoredValues.Given given) {
     Map<String, Val> set = new HashMap<>();
     fields.forEach(
         (name, value) ->
@@ -63,7 +70,8 @@ public final class StoredColumns {
                         && data.is(Data.LOAD | Data.RANDOM)
                         && !data.is(Data.PERHAPS),
                     overwrites,
-                    site)));
+                    site,
+                    given)));
     write
         .details()
         .columns()
@@ -72,7 +80,12 @@ public final class StoredColumns {
                 set.put(
                     name,
                     new Cell(
-                        value.map(StoredColumns::literal), Set.of(), false, overwrites, site)));
+                        value.map(StoredColumns::literal),
+                        Set.of(),
+                        false,
+                        overwrites,
+                        site,
+                        given)));
     boolean replacesAll =
         set.containsKey(WriteDetails.ANY_COLUMN) || write.change() == Step.Change.DELETE;
     Durable.Key key = keyOf(write.store(), record);

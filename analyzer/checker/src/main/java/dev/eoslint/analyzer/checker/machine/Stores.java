@@ -95,7 +95,8 @@ final class Stores {
     Val result =
         access.check() == null
             ? operands
-            : machine.lookups.check(access.check(), step, operands, rows, seenBy(transaction));
+            : machine.lookups.check(
+                access.check(), step, call, operands, rows, seenBy(transaction));
     if (step.isWork()) {
       Step.Write write = access.write();
       if (write != null) {
@@ -110,7 +111,7 @@ final class Stores {
       } else if (access.check() == null) {
         result = operands.without(Data.STALE);
       }
-      write(access, step, operands, rows, transaction);
+      write(access, step, call, operands, rows, transaction);
       if (transaction.isEmpty() && !access.failures().isEmpty()) {
         machine.mayThrow(
             Fault.Kind.THROWS_AFTER_EFFECT, step, records, access.failures().subList(0, 1));
@@ -168,6 +169,7 @@ final class Stores {
   private void write(
       Step.Access access,
       Step step,
+      LibraryCall call,
       Data operands,
       List<List<Val>> rows,
       Optional<Transaction> transaction) {
@@ -191,7 +193,12 @@ final class Stores {
         }
         changes.add(
             StoredColumns.writing(
-                write, step.site(), record.index(), assignedBy(write, columns, rows), overwrites));
+                write,
+                step.site(),
+                record.index(),
+                assignedBy(write, columns, rows),
+                overwrites,
+                machine.storedValues.givenBy(write.details().placeholders(), call)));
       }
     }
     for (List<Val> row : rows) {

@@ -9,10 +9,10 @@ import java.util.Optional;
  * @param criteria the tests that each selected row passes
  * @param demandsRow whether the call throws if it finds no row
  */
-public record Selection(List<Criterion> criteria, boolean demandsRow) {
+public record Selection(List<Criterion> criteria, boolean demandsRow, Placeholders placeholders) {
 
   /** The selection of a lookup whose condition is not known. */
-  public static final Selection UNKNOWN = new Selection(List.of(), false);
+  public static final Selection UNKNOWN = new Selection(List.of(), false, Placeholders.NONE);
 
   /** How a criterion tests its column. */
   public enum Operator {

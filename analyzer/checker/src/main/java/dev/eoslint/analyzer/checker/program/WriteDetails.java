@@ -16,7 +16,8 @@ import java.util.Optional;
 public record WriteDetails(
     Map<String, Optional<String>> columns,
     Map<String, Answer> answers,
-    Optional<String> ifMissing) {
+    Optional<String> ifMissing,
+    Placeholders placeholders) {
 
   public static final String RESULT = "";
 
@@ -25,7 +26,7 @@ public record WriteDetails(
 
   /** The details of a write that returns nothing new in a retry. */
   public static final WriteDetails NONE =
-      new WriteDetails(Map.of(), Map.of(RESULT, Answer.SAME), Optional.empty());
+      new WriteDetails(Map.of(), Map.of(RESULT, Answer.SAME), Optional.empty(), Placeholders.NONE);
 
   /** What the result of a write says when it runs again. */
   public enum Answer {
@@ -47,11 +48,11 @@ public record WriteDetails(
   }
 
   public WriteDetails setting(Map<String, Optional<String>> assigned) {
-    return new WriteDetails(assigned, answers, ifMissing);
+    return new WriteDetails(assigned, answers, ifMissing, placeholders);
   }
 
   public WriteDetails answering(Map<String, Answer> byAccessor) {
-    return new WriteDetails(columns, byAccessor, ifMissing);
+    return new WriteDetails(columns, byAccessor, ifMissing, placeholders);
   }
 
   public WriteDetails answering(Answer result) {
@@ -59,6 +60,10 @@ public record WriteDetails(
   }
 
   public WriteDetails throwingIfMissing(String exception) {
-    return new WriteDetails(columns, answers, Optional.of(exception));
+    return new WriteDetails(columns, answers, Optional.of(exception), placeholders);
+  }
+
+  public WriteDetails binding(Placeholders parameters) {
+    return new WriteDetails(columns, answers, ifMissing, parameters);
   }
 }

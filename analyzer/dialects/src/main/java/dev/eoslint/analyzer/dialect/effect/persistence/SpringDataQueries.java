@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.effect.persistence;
 
+import dev.eoslint.analyzer.checker.program.Placeholders;
 import dev.eoslint.analyzer.checker.program.Selection;
 import dev.eoslint.analyzer.dialect.effect.call.CallObjects;
 import dev.eoslint.analyzer.dialect.effect.call.DocumentUpdates;
@@ -173,7 +174,8 @@ record SpringDataQueries(EffectReporter reporter) {
     String condition = sql.map(query -> query.shape().condition()).orElse("");
     Selection rows =
         sql.map(query -> query.selection(invocation))
-            .orElseGet(() -> new Selection(DerivedCriteria.of(invocation), false));
+            .orElseGet(
+                () -> new Selection(DerivedCriteria.of(invocation), false, Placeholders.NONE));
     String call = repository.name() + "." + invocation.method();
     Check query =
         Check.lookup(invocation.method() + " " + condition, call, storeOf(repository), invocation)

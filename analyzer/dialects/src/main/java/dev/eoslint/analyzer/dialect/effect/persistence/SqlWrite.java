@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.effect.persistence;
 
+import dev.eoslint.analyzer.checker.program.Placeholders;
 import dev.eoslint.analyzer.checker.program.Selection;
 import dev.eoslint.analyzer.checker.program.WriteDetails;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
@@ -27,6 +28,7 @@ import dev.eoslint.analyzer.dialect.effect.idempotency.WriteJudge;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteOperation;
 import dev.eoslint.analyzer.dialect.effect.origin.Label;
 import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
+import dev.eoslint.analyzer.dialect.effect.sql.BoundColumns;
 import dev.eoslint.analyzer.dialect.effect.sql.SqlClassifier;
 import dev.eoslint.analyzer.dialect.effect.sql.Statement;
 import dev.eoslint.analyzer.dialect.effect.sql.StatementShape;
@@ -224,7 +226,10 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
 
   private WriteDetails details(State state) {
     return StoredConstants.setting(
-        onlyText(state).map(text -> UpdatedValues.of(text, constants(state))).orElseGet(Map::of));
+            onlyText(state)
+                .map(text -> UpdatedValues.of(text, constants(state)))
+                .orElseGet(Map::of))
+        .binding(placeholders(state));
   }
 
   /**
@@ -238,7 +243,15 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
             .filter(any -> !shape.writes() && !shape.readsSeveralTables())
             .map(text -> WhereClause.criteriaOf(text, constants(state)))
             .orElseGet(List::of),
-        ONE_ROW.contains(call.method()) && !shape.mayAlwaysAnswer());
+        ONE_ROW.contains(call.method()) && !shape.mayAlwaysAnswer(),
+        placeholders(state));
+  }
+
+  private Placeholders placeholders(State state) {
+    return onlyText(state)
+        .filter(any -> !shape.readsSeveralTables())
+        .map(text -> BoundColumns.of(text, statement))
+        .orElse(Placeholders.NONE);
   }
 
   private Optional<String> onlyText(State state) {

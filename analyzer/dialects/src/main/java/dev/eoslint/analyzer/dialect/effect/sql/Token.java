@@ -46,6 +46,15 @@ record Token(Kind kind, String text, Optional<String> content) {
     return kind == Kind.HOLE;
   }
 
+  /** Returns the name of a placeholder; that of a question mark is its {@code position} from 1. */
+  Optional<String> parameter(int position) {
+    if (kind != Kind.PARAMETER) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        text.equals("?") ? Integer.toString(position) : text.replaceAll("[?:#{}]", ""));
+  }
+
   /** Returns the last part of a name, in lower case. */
   String name() {
     return spelling().toLowerCase(Locale.ROOT);

@@ -49,10 +49,7 @@ public final class UpdatedValues {
   static Optional<String> valueOf(
       Token value, int position, Function<String, Optional<String>> parameters) {
     if (value.kind() == Token.Kind.PARAMETER) {
-      return parameters.apply(
-          value.text().equals("?")
-              ? Integer.toString(position)
-              : value.text().replaceAll("[?:#{}]", ""));
+      return value.parameter(position).flatMap(parameters);
     } else if (value.is("true") || value.is("false")) {
       return Optional.of(value.name());
     }

@@ -1,0 +1,62 @@
+package dev.eoslint.analyzer.dialect.effect.sql;
+
+import dev.eoslint.analyzer.checker.program.Placeholders;
+import dev.eoslint.analyzer.checker.program.WriteDetails;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Reads which columns a statement sets to its parameters, and which it compares with them. */
+public final class BoundColumns {
+  private BoundColumns() {}
+
+  /**
+   * Returns the placeholders of a plain insert, or of an update or query whose condition only tests
+   * columns for equality with parameters. Any other statement has none, since it may leave a row as
+   * it is.
+   */
+  public static Placeholders of(String sql, Statement statement) {
+    Tokens tokens = Tokens.of(Tokenizer.tokens(sql));
+    int count = tokens.questionMarks();
+    if (statement.insert().isPresent()) {
+      Map<String, String> values = new HashMap<>();
+      statement
+          .row()
+          .placeholders()
+          .forEach((column, place) -> values.put(WriteDetails.columnName(column), place));
+      return new Placeholders(Map.copyOf(values), Map.of(), count);
+    }
+    int where = tokens.findAny(List.of("WHERE"), 0);
+    List<Tokens> tests =
+        tokens.between(where + 1, tokens.findAny(List.of("FOR"), where)).split("AND");
+    Map<String, String> keys = columnsOf(tests, tokens.between(0, where).questionMarks());
+    if (keys.size() < tests.size()) {
+      return Placeholders.NONE;
+    } else if (!tokens.isWord(0, "UPDATE")) {
+      return new Placeholders(Map.of(), keys, count);
+    }
+    int set = tokens.findAny(List.of("SET"), 0);
+    List<Tokens> assignments = tokens.between(set + 1, where).split(",");
+    return new Placeholders(
+        columnsOf(assignments, tokens.between(0, set).questionMarks()), keys, count);
+  }
+
+  /**
+   * Returns the parameter of each term of the form {@code column = ?}.
+   *
+   * @param before the number of question marks before the first term
+   */
+  private static Map<String, String> columnsOf(List<Tokens> terms, int before) {
+    Map<String, String> columns = new HashMap<>();
+    int position = before;
+    for (Tokens term : terms) {
+      position += term.questionMarks();
+      if (term.size() == 3 && term.get(0).isWord() && term.isSymbol(1, "=")) {
+        term.get(2)
+            .parameter(position)
+            .ifPresent(place -> columns.put(WriteDetails.columnName(term.get(0).name()), place));
+      }
+    }
+    return Map.copyOf(columns);
+  }
+}
