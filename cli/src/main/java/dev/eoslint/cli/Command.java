@@ -11,6 +11,7 @@ sealed interface Command
         CheckCommand,
         ExplainCommand,
         FixCommand,
+        InboxCommand,
         LspCommand,
         MapCommand,
         RulesCommand,

@@ -22,7 +22,16 @@ final class CommandRun {
   /** The names of all commands. */
   static final List<String> COMMANDS =
       List.of(
-          "baseline", "check", "explain", "fix", "lsp", "map", "rules", "settings-schema", "why");
+          "baseline",
+          "check",
+          "explain",
+          "fix",
+          "inbox",
+          "lsp",
+          "map",
+          "rules",
+          "settings-schema",
+          "why");
 
   private static final String DEFAULT_COMMAND = "check";
   private static final List<String> TOP_LEVEL_OPTIONS = List.of("-h", "--help", "-V", "--version");
@@ -100,6 +109,7 @@ final class CommandRun {
       case "check" -> new CheckCommand(linter, surroundings, ownJars);
       case "explain" -> new ExplainCommand(linter, surroundings);
       case "fix" -> new FixCommand(linter, surroundings);
+      case "inbox" -> new InboxCommand(linter, surroundings);
       case "lsp" -> new LspCommand(linter, surroundings, ownJars);
       case "map" -> new MapCommand(linter, surroundings);
       case "rules" -> new RulesCommand(linter, surroundings);

@@ -8,6 +8,8 @@ import dev.eoslint.analyzer.check.Comparison;
 import dev.eoslint.analyzer.fixer.FileChange;
 import dev.eoslint.analyzer.fixer.FixOutcome;
 import dev.eoslint.analyzer.fixer.Fixer;
+import dev.eoslint.analyzer.fixer.InboxOutcome;
+import dev.eoslint.analyzer.fixer.InboxWriter;
 import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.Linter;
@@ -19,6 +21,7 @@ import dev.eoslint.analyzer.source.Progress;
 import dev.eoslint.analyzer.source.path.FileNames;
 import dev.eoslint.reports.CommittedMap;
 import dev.eoslint.reports.FixLines;
+import dev.eoslint.reports.InboxLines;
 import dev.eoslint.reports.MapFormat;
 import dev.eoslint.reports.Printable;
 import dev.eoslint.reports.ReportFiles;
@@ -63,6 +66,7 @@ record GradleRun(GradleValues values, Supplier<Linter> linter, Surroundings surr
               : Optional.of("An input or a report has changed.");
       case "baseline" -> baseline();
       case "fix" -> fix();
+      case "inbox" -> inbox();
       case "map" -> map();
       case "why" -> why();
       case "explain" -> explain();
@@ -107,6 +111,20 @@ record GradleRun(GradleValues values, Supplier<Linter> linter, Surroundings surr
       print(line);
     }
     print(lines.summary());
+    return outcome.failures().isEmpty()
+        ? Optional.empty()
+        : Optional.of(String.join(" ", lines.failures()));
+  }
+
+  private Optional<String> inbox()
+      throws UsageException, SettingsException, CheckException, IOException {
+    InboxOutcome outcome =
+        new InboxWriter(linter.get(), request(), file -> true).write(Progress.NONE);
+    printFailures(outcome.result());
+    InboxLines lines = new InboxLines(outcome, surroundings.workingFolder());
+    for (String line : Stream.concat(lines.done().stream(), lines.steps().stream()).toList()) {
+      print(line);
+    }
     return outcome.failures().isEmpty()
         ? Optional.empty()
         : Optional.of(String.join(" ", lines.failures()));

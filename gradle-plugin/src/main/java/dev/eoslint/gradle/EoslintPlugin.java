@@ -47,6 +47,12 @@ public final class EoslintPlugin implements Plugin<Project> {
   private static void addTasks(Project project, EoslintExtension extension) {
     TaskProvider<FixTask> fix =
         add(project, "eoslintFix", FixTask.class, "Applies the safe automatic fixes of eoslint.");
+    TaskProvider<InboxTask> inbox =
+        add(
+            project,
+            "eoslintInbox",
+            InboxTask.class,
+            "Adds the class that lets a listener write to its database once.");
     TaskProvider<BaselineTask> baseline =
         add(
             project,
@@ -77,7 +83,7 @@ public final class EoslintPlugin implements Plugin<Project> {
     for (TaskProvider<? extends EoslintTask> reader : List.of(check, map)) {
       reader.configure(
           task -> {
-            task.mustRunAfter(fix, baseline);
+            task.mustRunAfter(fix, inbox, baseline);
             task.onlyIf("'skip' is not set", any -> !skip.getOrElse(false));
           });
     }

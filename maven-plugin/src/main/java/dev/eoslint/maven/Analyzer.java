@@ -6,6 +6,8 @@ import dev.eoslint.analyzer.check.CheckException;
 import dev.eoslint.analyzer.check.Checker;
 import dev.eoslint.analyzer.fixer.FixOutcome;
 import dev.eoslint.analyzer.fixer.Fixer;
+import dev.eoslint.analyzer.fixer.InboxOutcome;
+import dev.eoslint.analyzer.fixer.InboxWriter;
 import dev.eoslint.analyzer.lint.ConfigurationOption;
 import dev.eoslint.analyzer.lint.LibrarySettings;
 import dev.eoslint.analyzer.lint.LintRequest;
@@ -123,6 +125,14 @@ final class Analyzer {
           return preview ? fixer.preview(Progress.NONE) : fixer.fix(Progress.NONE);
         },
         FixOutcome::remaining);
+  }
+
+  /** Writes the inbox classes for the modules that are built. */
+  InboxOutcome writeInboxes(AnalysisOptions options) throws MojoExecutionException {
+    return run(
+        request(options),
+        request -> new InboxWriter(linter, request, this::isBuilt).write(Progress.NONE),
+        InboxOutcome::result);
   }
 
   /** Analyzes what one file depends on, whether or not its module is built. */

@@ -39,13 +39,14 @@ final class SitePaths {
     if (JarPlaces.contains(site)) {
       return Printable.oneLine(site.toString());
     }
-    Path file = FileNames.resolve(root, site.file()).toAbsolutePath().normalize();
-    Path shown = file.startsWith(folder) ? folder.relativize(file) : file;
-    return Printable.path(FileNames.toString(shown))
-        + ":"
-        + site.startLine()
-        + ":"
-        + site.startColumn();
+    return pathFrom(folder, root, site.file()) + ":" + site.startLine() + ":" + site.startColumn();
+  }
+
+  /** Returns a printable path, relative to {@code folder} if it is below it. */
+  static String pathFrom(Path folder, Path root, String path) {
+    Path file = FileNames.resolve(root, path).toAbsolutePath().normalize();
+    return Printable.path(
+        FileNames.toString(file.startsWith(folder) ? folder.relativize(file) : file));
   }
 
   String inRepository(Site site) {

@@ -11,10 +11,10 @@ import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Pipeline;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionScope;
+import dev.eoslint.analyzer.rule.Advice;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
-import dev.eoslint.analyzer.rule.Remedy;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
@@ -70,27 +70,22 @@ public final class DuplicateCheckSkipsSend implements Rule {
                     && (harm.kind() == ProvenHarm.Kind.RETRY_THROWS
                         || harm.kind() == ProvenHarm.Kind.OTHER_OUTCOME))
         .findFirst()
-        .flatMap(
-            harm ->
-                Optional.of(EffectFixes.forRecords(application).keyAt(harm.site(), harm.path()))
-                    .filter(
-                        key ->
-                            key.context().database().isPresent()
-                                && key.flow().stream()
-                                    .flatMap(flow -> flow.effects().stream())
-                                    .map(each -> each.effect().kind().domain())
-                                    .allMatch(
-                                        domain ->
-                                            domain == FailureDomain.RELATIONAL_DATABASE
-                                                || !domain.remembers()))
-                    .map(key -> new InboxAdvice(key, application))
-                    .map(
-                        inbox ->
-                            harm.kind() == ProvenHarm.Kind.OTHER_OUTCOME
-                                ? inbox.forOutcome()
-                                : inbox.forThrowingRetry()))
+        .flatMap(harm -> inboxAt(harm, application).map(InboxAdvice::forOutcome))
         .map(advice -> advice.addTo(problem))
         .orElse(problem);
+  }
+
+  /** Returns the advice of an inbox, if all that the flow stores is in a relational database. */
+  private static Optional<InboxAdvice> inboxAt(ProvenHarm harm, KafkaApplication application) {
+    EventKey key = EffectFixes.forRecords(application).keyAt(harm.site(), harm.path());
+    boolean relational =
+        key.context().database().isPresent()
+            && key.flow().stream()
+                .flatMap(flow -> flow.effects().stream())
+                .map(each -> each.effect().kind().domain())
+                .allMatch(
+                    domain -> domain == FailureDomain.RELATIONAL_DATABASE || !domain.remembers());
+    return relational ? Optional.of(new InboxAdvice(key, application)) : Optional.empty();
   }
 
   /** Points at the send that the retry makes in place of the reported one. */
@@ -119,7 +114,7 @@ public final class DuplicateCheckSkipsSend implements Rule {
               transaction ->
                   guardedSends(transaction.actions(), harm.site())
                       .filter(send -> isMarkedFirst(send, transaction))
-                      .map(send -> inTransaction(harm, send, transaction))
+                      .map(send -> inTransaction(harm, send, transaction, application))
                       .forEach(problems::add));
       guardedSends(pipeline.actions(), harm.site())
           .filter(send -> send.order() == GuardedSend.Order.BEFORE_SEND)
@@ -149,21 +144,27 @@ public final class DuplicateCheckSkipsSend implements Rule {
   }
 
   private static Problem inTransaction(
-      ProvenHarm harm, GuardedSend send, TransactionScope transaction) {
+      ProvenHarm harm,
+      GuardedSend send,
+      TransactionScope transaction,
+      KafkaApplication application) {
     if (harm.kind() != ProvenHarm.Kind.SEND_SKIPPED) {
       return HarmTexts.problem(harm)
           .withRelated(send.mark(), "commits before Kafka")
           .withRelated(transaction.begin(), transaction.kind().phrase())
           .withPath(send.path());
     }
-    return problem(send)
-        .withWhy(
-            "The record is marked as processed before Kafka commits. After an abort, the retry"
-                + " skips the send and the output is lost.")
-        .withFix(
-            "Skip only the writes for a known record, and send on every delivery. If the send reports an outcome, send the stored one.")
-        .withSnippet(Remedy.Snippet.java("if (<the record is new>) { <writes> }\n<send>"))
-        .withRelated(transaction.begin(), transaction.kind().phrase());
+    String goal =
+        "Skip only the writes for a known record, and send on every delivery. If the send reports an outcome, send the stored one.";
+    return inboxAt(harm, application)
+        .map(inbox -> inbox.forSkippedSend(goal))
+        .orElseGet(() -> Advice.of(goal))
+        .addTo(
+            problem(send)
+                .withWhy(
+                    "The record is marked as processed before Kafka commits. After an abort, the"
+                        + " retry skips the send and the output is lost.")
+                .withRelated(transaction.begin(), transaction.kind().phrase()));
   }
 
   private static Problem withoutTransaction(GuardedSend send) {

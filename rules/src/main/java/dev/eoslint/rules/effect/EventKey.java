@@ -5,7 +5,6 @@ import dev.eoslint.analyzer.model.FixContext;
 import dev.eoslint.analyzer.model.FixContext.EventId;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.rule.Remedy;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -33,23 +32,19 @@ record EventKey(Optional<Flow> flow, boolean ofRecord) {
         .findFirst();
   }
 
-  /** Returns the expression for the method that receives the record. */
-  String inEntry() {
-    return prefixed("", context().eventId().map(EventId::code).orElseGet(this::blank));
+  /** Returns whether the flow may send to Kafka. */
+  boolean sends() {
+    return flow.map(known -> !known.outputs().isEmpty()).orElse(true);
   }
 
-  /**
-   * Returns the expression for the mark of one call, which must differ from that of the database
-   * writes.
-   */
-  String ofMark(Effect effect) {
-    return prefixed(effect.kind().name().toLowerCase(Locale.ROOT) + ":", idAt(effect))
-        + suffixOf(effect);
+  /** Returns the expression for an id, with a blank if there is none. */
+  String of(Optional<String> id) {
+    return prefixed(id.orElseGet(this::blank));
   }
 
   /** Returns the expression for the method of a call. */
   String at(Effect effect) {
-    return prefixed("", idAt(effect)) + suffixOf(effect);
+    return prefixed(idAt(effect)) + suffixOf(effect);
   }
 
   /** Returns a sentence on which id to take, for a fix without code. */
@@ -84,9 +79,8 @@ record EventKey(Optional<Flow> flow, boolean ofRecord) {
         .orElseGet(this::blank);
   }
 
-  private String prefixed(String purpose, String id) {
-    return flow.map(known -> "\"%s:%s\" + %s".formatted(known.origin().name(), purpose, id))
-        .orElse(id);
+  private String prefixed(String id) {
+    return flow.map(known -> "\"%s:\" + %s".formatted(known.origin().name(), id)).orElse(id);
   }
 
   private String suffixOf(Effect effect) {

@@ -1,208 +1,101 @@
 package dev.eoslint.rules.effect;
 
-import dev.eoslint.analyzer.model.FixContext;
-import dev.eoslint.analyzer.model.FixContext.SqlClient;
-import dev.eoslint.analyzer.rule.Remedy.Snippet;
+import dev.eoslint.analyzer.model.Cure;
+import dev.eoslint.analyzer.model.FixContext.EventId;
+import dev.eoslint.analyzer.model.InboxCall;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
- * Writes the code of a duplicate check in a relational database, for its client and dialect.
+ * Writes the call of the inbox class with the user's names.
  *
- * <p>Source: {@code verification/store-proofs} runs each form on the real servers.
+ * <p>Source: {@code verification/store-proofs} pastes it into generated services, and runs them.
+ *
+ * @param outcome the variable for the outcome; empty if the call returns none
  */
-record InboxCode(FixContext.Database database) {
-  /** Many projects have a table called processed_events already, with other columns. */
-  private static final Table INBOX = new Table("kafka_inbox");
-
-  private static final Table CALLS = new Table("completed_calls");
-
-  /** A table of ids. */
-  private record Table(String name) {
-    String create() {
-      return "CREATE TABLE " + name + " (id VARCHAR(255) PRIMARY KEY)";
-    }
-
-    String insert() {
-      return "INSERT INTO " + name + " (id) VALUES (?)";
-    }
-
-    String select() {
-      return "SELECT id FROM " + name + " WHERE id = ?";
-    }
-  }
-
-  /** Returns the code that stores a key, and runs {@code writes} only if it is new. */
-  Snippet around(String writes, String key) {
-    Optional<String> claim =
-        switch (database.dialect()) {
-          case POSTGRESQL -> Optional.of(INBOX.insert() + " ON CONFLICT DO NOTHING");
-          case MYSQL -> Optional.of(INBOX.insert().replace("INSERT", "INSERT IGNORE"));
-          case OTHER -> Optional.empty();
-        };
-    if (database.client() == SqlClient.OTHER) {
-      return new Snippet(
-          "sql",
-          "-- Needs: "
-              + INBOX.create()
-              + "\n"
-              + claim
-                  .map(sql -> sql + "; -- write only if this counts a row")
-                  .orElse(
-                      INBOX.select()
-                          + "; -- go on only if this finds nothing\n"
-                          + INBOX.insert()
-                          + ";"));
-    }
-    return Snippet.java(
-        needs(INBOX.create())
-            + needsManager()
-            + claim
-                .map(
-                    sql ->
-                        """
-        String id = %s;
-        if (%s > 0) {
-          <%s>
-        }
-        """
-                            .formatted(key, update(quoted(sql), "id"), writes))
-                .orElseGet(
-                    () ->
-                        unlessKnown(
-                            INBOX,
-                            key,
-                            update(quoted(INBOX.insert()), "id") + ";",
-                            "<" + writes + ">")));
-  }
+record InboxCode(InboxCall call, EventKey key, Optional<String> outcome) {
 
   /**
-   * Returns the code that skips a known key, and stores a new one after the call, so that a crash
-   * loses nothing.
-   */
-  Optional<Snippet> after(String call, String key) {
-    return inJava()
-        .map(
-            any ->
-                Snippet.java(
-                    needs(CALLS.create())
-                        + unlessKnown(
-                            CALLS,
-                            key,
-                            "<"
-                                + call
-                                + "> // a crash or a database outage right after it still repeats it",
-                            update(quoted(CALLS.insert()), "id") + ";")));
-  }
-
-  /**
-   * Returns the code that decides once, and sends the stored outcome in each attempt.
+   * Returns the cure.
    *
-   * @param caveat what counts as an outcome here, if the code calls for a word on that
+   * @param work what goes into the call, as a plural noun
+   * @param remarks comments that follow the code
    */
-  Optional<Snippet> keepingOutcome(String key, Optional<String> caveat) {
-    return inJava()
-        .map(
-            any ->
-                Snippet.java(
-                    needs(
-                            "CREATE TABLE kafka_outcomes (id VARCHAR(255) PRIMARY KEY, outcome VARCHAR(255))")
-                        + needsManager()
-                        + """
-        String id = %s;
-        List<?> known = %s;
-        String outcome = known.isEmpty() ? <check, write and return the outcome> : (String) known.get(0);%s
-        if (known.isEmpty()) %s;
-        <send the outcome> // with an event id made from id: a duplicate input sends it again
-        """
-                            .formatted(
-                                key,
-                                list("SELECT outcome FROM kafka_outcomes WHERE id = ?"),
-                                caveat.map(" // "::concat).orElse(""),
-                                update(
-                                    quoted(
-                                        "INSERT INTO kafka_outcomes (id, outcome) VALUES (?, ?)"),
-                                    "id",
-                                    "outcome"))));
+  Cure cure(String work, List<String> remarks) {
+    String adding =
+        call.type().exists()
+            ? ""
+            : "Add the class %s with 'eoslint inbox' (mvn eoslint:inbox, gradle eoslintInbox). "
+                .formatted(call.type().name());
+    String sending =
+        outcome.isPresent() ? ", and then send its outcome" : key.sends() ? ", and then send" : "";
+    String text =
+        "%sIn %s(), move the %s into %s()%s."
+            .formatted(adding, call.method().replaceFirst(".*\\.", ""), work, method(), sending);
+    List<String> lines = new ArrayList<>(declarations());
+    lines.addAll(inLoop(statements(work)));
+    for (String sender : call.senders()) {
+      lines.add("// Move the sends out of %s(): a retry skips the lambda".formatted(sender));
+    }
+    remarks.forEach(remark -> lines.add("// " + remark));
+    return Cure.inJava(text, String.join("\n", lines), call.needs()).calling(call.type());
   }
 
-  private Optional<SqlClient> inJava() {
-    return Optional.of(database.client()).filter(client -> client != SqlClient.OTHER);
+  private String method() {
+    return call.field().name() + (outcome.isPresent() ? ".once" : ".runOnce");
   }
 
-  private String unlessKnown(Table table, String key, String first, String second) {
-    return """
-        String id = %s;
-        if (%s.isEmpty()) {
-          %s
-          %s
-        }
-        """
-        .formatted(key, list(table.select()), first, second);
+  private List<String> declarations() {
+    List<String> lines = new ArrayList<>();
+    if (!call.field().exists()) {
+      lines.add(
+          "@Autowired private %s %s; // a new field of %s"
+              .formatted(
+                  call.type().name(),
+                  call.field().name(),
+                  call.method().replaceFirst("\\.[^.]*$", "")));
+    }
+    call.id()
+        .parameter()
+        .ifPresent(
+            parameter ->
+                lines.add("// Add a parameter to %s(): %s".formatted(call.method(), parameter)));
+    if (call.id().batch() && call.id().code().isEmpty()) {
+      lines.add("// Without an event id, receive ConsumerRecords and use topic-partition-offset");
+    }
+    return lines;
   }
 
-  private String needs(String table) {
-    return "// Needs: "
-        + (database.field().isPresent() ? "" : "@Autowired " + declaration() + "; ")
-        + table
-        + "\n";
+  private List<String> statements(String work) {
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "%s%s(%s, () -> {"
+            .formatted(
+                outcome.map("String %s = "::formatted).orElse(""),
+                method(),
+                key.of(call.id().code().map(EventId::code))));
+    lines.add("  <" + work + ">");
+    if (outcome.isPresent()) {
+      lines.addAll(List.of("  return <the outcome>;", "});", "<send the outcome>"));
+    } else {
+      lines.addAll(key.sends() ? List.of("});", "<sends>") : List.of("});"));
+    }
+    return lines;
   }
 
-  private String needsManager() {
-    return database
-        .manager()
-        .filter(manager -> !manager.exists() && !database.inTransaction())
-        .map(
-            manager ->
-                "// Needs: @Bean @Primary JdbcTransactionManager %s(DataSource db) { return new JdbcTransactionManager(db); }\n"
-                    .formatted(manager.bean()))
-        .orElse("");
-  }
-
-  private String declaration() {
-    return switch (database.client()) {
-      case JDBC_TEMPLATE, OTHER -> "JdbcTemplate jdbc";
-      case JDBC_CLIENT -> "JdbcClient jdbc";
-      case JOOQ -> "DSLContext dsl";
-      case ENTITY_MANAGER -> "EntityManager em";
-    };
-  }
-
-  private String client() {
-    return database.field().orElse(declaration().substring(declaration().indexOf(' ') + 1));
-  }
-
-  private String update(String sql, String... values) {
-    String all = String.join(", ", values);
-    return client()
-        + switch (database.client()) {
-          case JDBC_TEMPLATE, OTHER -> ".update(%s, %s)".formatted(sql, all);
-          case JDBC_CLIENT -> ".sql(%s).params(%s).update()".formatted(sql, all);
-          case JOOQ -> ".execute(%s, %s)".formatted(sql, all);
-          case ENTITY_MANAGER ->
-              IntStream.range(0, values.length)
-                  .mapToObj(index -> ".setParameter(%s, %s)".formatted(index + 1, values[index]))
-                  .collect(
-                      Collectors.joining(
-                          "", ".createNativeQuery(" + sql + ")", ".executeUpdate()"));
-        };
-  }
-
-  /** Returns the call that lists the one column of a query for the variable {@code id}. */
-  private String list(String query) {
-    String sql = quoted(query);
-    return client()
-        + switch (database.client()) {
-          case JDBC_TEMPLATE, OTHER -> ".queryForList(%s, String.class, id)".formatted(sql);
-          case JDBC_CLIENT -> ".sql(%s).param(id).query(String.class).list()".formatted(sql);
-          case JOOQ -> ".fetchValues(%s, id)".formatted(sql);
-          case ENTITY_MANAGER ->
-              ".createNativeQuery(%s).setParameter(1, id).getResultList()".formatted(sql);
-        };
-  }
-
-  private static String quoted(String sql) {
-    return '"' + sql + '"';
+  private List<String> inLoop(List<String> statements) {
+    List<String> lines = new ArrayList<>();
+    if (call.id().loop().isPresent()) {
+      lines.add(call.id().loop().get() + " {");
+      statements.forEach(line -> lines.add("  " + line));
+      lines.add("}");
+    } else {
+      if (call.id().batch()) {
+        lines.add("// For each record of the batch:");
+      }
+      lines.addAll(statements);
+    }
+    return lines;
   }
 }

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.record.Recording;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Site;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -22,6 +23,7 @@ public final class CallMeanings {
   private final Map<Place, Supplier<Optional<Check>>> checks = new HashMap<>();
   private final Map<Place, Supplier<Write>> writes = new HashMap<>();
   private final Map<Place, String> databases = new HashMap<>();
+  private final Map<String, DatabaseBeans> beans = new LinkedHashMap<>();
   private final Set<Place> rollbackOnly = new LinkedHashSet<>();
   private final Set<Place> undeclaredKeys = new LinkedHashSet<>();
   private final Set<Place> untracedKeys = new LinkedHashSet<>();
@@ -174,6 +176,16 @@ public final class CallMeanings {
   /** Says which of several relational databases a call goes to. */
   public void goesTo(Place place, String database) {
     databases.put(place, database);
+  }
+
+  /** Says which beans each of several relational databases has. */
+  public void hasDatabases(Map<String, DatabaseBeans> all) {
+    beans.putAll(all);
+  }
+
+  /** Returns the beans of each database; none if the application is seen to have only one. */
+  public Map<String, DatabaseBeans> databases() {
+    return Collections.unmodifiableMap(beans);
   }
 
   /** Returns the database of a call; empty if there is only one, or it is not known. */

@@ -11,20 +11,27 @@ import java.util.Optional;
  * @param text full sentences that stand on their own, since some formats omit the code
  * @param java code to paste, with a name in angle brackets where only the user knows the value
  * @param needs all its preconditions; empty only if it works in any surroundings
+ * @param inbox the class that the code calls, if it is an inbox
  */
 @Internal
-public record Cure(String text, Optional<String> java, List<Need> needs) {
+public record Cure(
+    String text, Optional<String> java, List<Need> needs, Optional<InboxClass> inbox) {
   /** Copies the list. */
   public Cure {
     needs = List.copyOf(needs);
   }
 
   public static Cure inWords(String text, List<Need> needs) {
-    return new Cure(text, Optional.empty(), needs);
+    return new Cure(text, Optional.empty(), needs, Optional.empty());
   }
 
   public static Cure inJava(String text, String java, List<Need> needs) {
-    return new Cure(text, Optional.of(java), needs);
+    return new Cure(text, Optional.of(java), needs, Optional.empty());
+  }
+
+  /** Returns this cure for code that calls an inbox. */
+  public Cure calling(InboxClass type) {
+    return new Cure(text, java, needs, Optional.of(type));
   }
 
   /** Returns the preconditions that have this answer. */

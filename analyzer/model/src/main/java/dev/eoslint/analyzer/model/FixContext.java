@@ -7,7 +7,7 @@ import java.util.Optional;
  * The names and clients of a flow's own code, from which its fixes are written as code.
  *
  * @param eventId the id of the record, in the method that receives it
- * @param database how that method can reach the relational database; empty if none is seen
+ * @param database the relational database that the flow uses; empty if none is seen
  * @param calls its effects that are not safe to repeat by themselves
  */
 @Internal
@@ -23,43 +23,20 @@ public record FixContext(Optional<EventId> eventId, Optional<Database> database,
    */
   public record EventId(String code, boolean isOffset) {}
 
-  /** The SQL dialects that have a statement for inserting a row unless it exists. */
+  /** The SQL dialects whose differences matter. */
   public enum SqlDialect {
     POSTGRESQL,
     MYSQL,
     OTHER
   }
 
-  /** The clients for which there is code. */
-  public enum SqlClient {
-    JDBC_TEMPLATE,
-    JDBC_CLIENT,
-    JOOQ,
-    ENTITY_MANAGER,
-    OTHER
-  }
-
   /**
    * A relational database.
    *
-   * @param field the field that holds the client; empty if one has to be injected
    * @param inTransaction whether the whole receiving method runs in a transaction of the database
-   * @param manager the Spring bean that can open one there
+   * @param inbox empty if the listener is none of Spring's, or Spring manages no transaction there
    */
-  public record Database(
-      SqlDialect dialect,
-      SqlClient client,
-      Optional<String> field,
-      boolean inTransaction,
-      Optional<Manager> manager) {}
-
-  /**
-   * The transaction manager of a database.
-   *
-   * @param exists whether the project or Spring Boot declares it. Boot's own for plain JDBC gives
-   *     way to Kafka's
-   */
-  public record Manager(String bean, boolean exists) {}
+  public record Database(boolean inTransaction, Optional<InboxCall> inbox) {}
 
   /**
    * An effect, on one way to it.

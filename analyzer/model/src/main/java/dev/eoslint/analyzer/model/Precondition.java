@@ -9,6 +9,12 @@ public enum Precondition {
   NO_PRIMARY_MANAGER("no other transaction manager is primary"),
   /** A manager covers only the data source or entity manager factory that it is given. */
   ONE_DATABASE_TO_MANAGE("the application has one database"),
+  /** An inbox covers one database, on which it opens its transaction. */
+  WRITES_TO_ONE_DATABASE("the writes go to the primary database"),
+
+  /** A write in a new transaction, or on a connection of its own, commits without the inbox. */
+  WRITES_JOIN_TRANSACTION("the writes join the caller's transaction"),
+
   /** A transaction is bound to its thread, so it does not cover work that is handed to another. */
   WORK_ON_LISTENER_THREAD("the listener does its work on its own thread");
 

@@ -40,7 +40,10 @@ public final class Advice {
         .findFirst()
         .map(
             cure ->
-                new Advice(textOf(cure), cure.java().map(Remedy.Snippet::java), Optional.empty()))
+                new Advice(
+                    textOf(cure),
+                    cure.java().map(code -> Remedy.Snippet.java(code).calling(cure.inbox())),
+                    Optional.empty()))
         .orElseGet(() -> of(goal));
   }
 

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.rule;
 
+import dev.eoslint.analyzer.model.InboxClass;
 import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.Site;
 import java.util.Optional;
@@ -23,8 +24,17 @@ public record Remedy(Optional<Snippet> snippet, Optional<Cause> cause) {
    *
    * @param language its name on a Markdown fence, such as {@code java}
    * @param text its lines, without a common indentation or a final line feed
+   * @param inbox the class that it calls, which the command {@code inbox} writes
    */
-  public record Snippet(String language, String text) {
+  public record Snippet(String language, String text, Optional<InboxClass> inbox) {
+    public Snippet(String language, String text) {
+      this(language, text, Optional.empty());
+    }
+
+    Snippet calling(Optional<InboxClass> type) {
+      return new Snippet(language, text, type);
+    }
+
     public static Snippet java(String text) {
       return new Snippet("java", text.stripTrailing());
     }
@@ -45,7 +55,8 @@ public record Remedy(Optional<Snippet> snippet, Optional<Cause> cause) {
             code ->
                 new Snippet(
                     code.language,
-                    code.text.lines().map(change).collect(Collectors.joining("\n")))),
+                    code.text.lines().map(change).collect(Collectors.joining("\n")),
+                    code.inbox)),
         cause.map(shared -> new Cause(shared.site, change.apply(shared.message))));
   }
 }

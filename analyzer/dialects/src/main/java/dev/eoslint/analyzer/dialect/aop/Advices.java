@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.checker.program.Routine;
 import dev.eoslint.analyzer.dialect.inject.Annotated;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.facts.Adviser;
+import dev.eoslint.analyzer.facts.CallMeanings.Place;
 import dev.eoslint.analyzer.facts.LibraryCalls;
 import dev.eoslint.analyzer.facts.LibraryCalls.Call;
 import dev.eoslint.analyzer.facts.ScopeFact;
@@ -67,7 +68,7 @@ public final class Advices {
                     annotation ->
                         annotation.site().equals(boundary.site())
                             && annotation.simpleName().equals("Transactional"))) {
-          found.add(transaction(boundary.site(), Resource.DATABASE, Propagation.JOIN));
+          found.add(transaction(boundary.site(), Resource.DATABASE, Propagation.JOIN, ""));
         }
       }
     }
@@ -82,6 +83,8 @@ public final class Advices {
         call.filter(known -> known.role() == LibraryCalls.Role.NEW_TRANSACTION).isPresent()
             ? Propagation.NEW
             : Propagation.JOIN;
+    String database =
+        call.map(known -> trace.meanings().databaseAt(Place.of(site, known.frame()))).orElse("");
     List<AroundAdvice> found = new ArrayList<>();
     for (Frame.EnclosingScope scope : added) {
       if (scope instanceof ScopeFact kafka
@@ -92,7 +95,8 @@ public final class Advices {
                     && kafka.actions().stream().anyMatch(Action.OffsetCommit.class::isInstance));
         if (kafka.kind() != TransactionScope.Kind.TRANSACTIONAL_METHOD) {
           found.add(
-              transaction(kafka.begin(), Resource.KAFKA, joins ? propagation : Propagation.NEW));
+              transaction(
+                  kafka.begin(), Resource.KAFKA, joins ? propagation : Propagation.NEW, ""));
         }
       } else if (scope instanceof TransactionBoundary boundary
           && site.contains(boundary.site())
@@ -104,7 +108,8 @@ public final class Advices {
                 Resource.DATABASE,
                 boundary.kind() == TransactionBoundary.Kind.SUSPENDED
                     ? Propagation.SUSPEND
-                    : propagation));
+                    : propagation,
+                database));
       }
     }
     if (call.filter(known -> known.role() == LibraryCalls.Role.FALLS_BACK).isPresent()) {
@@ -114,7 +119,7 @@ public final class Advices {
         && call.filter(known -> known.name().startsWith("TransactionTemplate.execute"))
             .isPresent()) {
       // Inside another transaction, a template adds no scope.
-      found.add(transaction(site, Resource.DATABASE, propagation));
+      found.add(transaction(site, Resource.DATABASE, propagation, database));
     } else if (call.filter(Advices::retries).isPresent()) {
       found.add(new AroundAdvice.Retry(site, AroundAdvice.Attempts.USUAL, List.of(), List.of()));
     }
@@ -125,8 +130,9 @@ public final class Advices {
     return LibraryName.RETRYING_CALL.matches(call.type() + "." + call.method());
   }
 
-  private static AroundAdvice transaction(Site site, Resource resource, Propagation propagation) {
+  private static AroundAdvice transaction(
+      Site site, Resource resource, Propagation propagation, String database) {
     return new AroundAdvice.Transaction(
-        site, resource, propagation, "", List.of(Exceptions.ANY), List.of());
+        site, resource, propagation, database, List.of(Exceptions.ANY), List.of());
   }
 }

@@ -4,12 +4,17 @@ import dev.eoslint.analyzer.dialect.inject.AnnotationValue;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans.Bean;
 import dev.eoslint.analyzer.engine.query.CalledNames;
+import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.CallObserver;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.facts.CallMeanings.Place;
+import dev.eoslint.analyzer.facts.DatabaseBeans;
 import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Method;
+import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.source.Deferred;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.LinkedHashMap;
@@ -35,10 +40,33 @@ final class Databases implements CallObserver {
           "org.springframework.jdbc.core.JdbcTemplate",
           "org.springframework.jdbc.core.namedparam.NamedParameterJdbcTemplate");
 
+  /** The ends of the names of what leads to a database, as a field or a parameter. */
+  private static final List<String> ACCESSES =
+      List.of(
+          "DataSource",
+          "EntityManagerFactory",
+          "EntityManager",
+          "JdbcTemplate",
+          "JdbcOperations",
+          "JdbcClient",
+          "DSLContext",
+          "TransactionManager",
+          "TransactionTemplate");
+
+  /** The packages of the clients that a component gets from those, or builds on them. */
+  private static final List<String> CLIENTS =
+      List.of(
+          "org.springframework.jdbc.",
+          "org.springframework.transaction.",
+          "jakarta.persistence.",
+          "javax.persistence.",
+          "org.jooq.");
+
   private final SpringBeans beans;
   private final FactCollector facts;
   private final Deferred<Boolean> several = new Deferred<>(this::findSeveral);
   private final Deferred<Map<String, String>> byPackage = new Deferred<>(this::findRepositories);
+  private final Deferred<Map<String, DatabaseBeans>> all = new Deferred<>(this::describe);
 
   Databases(SpringBeans beans, FactCollector facts) {
     this.beans = beans;
@@ -130,9 +158,11 @@ final class Databases implements CallObserver {
   @Override
   public void observe(Invocation call) {
     if (several.get()) {
+      facts.trace().meanings().hasDatabases(all.get());
       ofTemplate(call)
           .or(() -> ofHolder(call))
           .or(() -> ofRepository(call.typeName()))
+          .or(() -> ofComponent(call))
           .ifPresentOrElse(
               database ->
                   facts.trace().meanings().goesTo(Place.of(call.site(), call.frame()), database),
@@ -174,6 +204,88 @@ final class Databases implements CallObserver {
                                 .isPresent())
                     .findFirst())
         .flatMap(bean -> of(bean, LONGEST_CHAIN));
+  }
+
+  /**
+   * Returns the database of a client in a component: that of the injected field which is called, or
+   * else the only one that the component is given.
+   */
+  private Optional<String> ofComponent(Invocation call) {
+    TypeSymbol owner = call.frame().type();
+    if (CLIENTS.stream().noneMatch(call.typeName()::startsWith)
+        || owner.declaration().annotations().isEmpty()
+        || beans.makerOf(owner).isPresent()) {
+      return Optional.empty();
+    }
+    List<Variable> points =
+        Stream.concat(
+                owner.declaration().methods().stream()
+                    .filter(Method::isConstructor)
+                    .flatMap(constructor -> constructor.parameters().stream()),
+                owner.declaration().fields().stream()
+                    .filter(field -> !field.annotations().isEmpty()))
+            .filter(point -> ACCESSES.stream().anyMatch(point.type().name()::endsWith))
+            .toList();
+    Optional<String> receiver =
+        Syntax.receiverAt(call.site(), call.frame()).flatMap(Expression::variableName);
+    List<Variable> called =
+        points.stream().filter(point -> receiver.equals(Optional.of(point.name()))).toList();
+    List<Optional<String>> found =
+        (called.isEmpty() ? points : called)
+            .stream().map(point -> ofInjected(point, owner)).distinct().toList();
+    return found.size() == 1 ? found.get(0) : Optional.empty();
+  }
+
+  /** What Spring Boot creates in place of a declared bean uses the primary data source. */
+  private Optional<String> ofInjected(Variable point, TypeSymbol owner) {
+    Optional<Bean> declared = beans.injectedAs(point, owner);
+    if (declared.isPresent()
+        || SpringBeans.isQualified(point, owner)
+        || point.annotations().stream().anyMatch(each -> each.member("unitName").isPresent())) {
+      return declared.flatMap(bean -> of(bean, LONGEST_CHAIN));
+    }
+    String kind = ACCESSES.stream().filter(point.type().name()::endsWith).findFirst().orElseThrow();
+    List<Bean> candidates =
+        kind.startsWith("EntityManager")
+            ? entityManagerFactories()
+            : beans.endingWith(kind.startsWith("Transaction") ? "TransactionManager" : kind);
+    return SpringBeans.unique(candidates.isEmpty() ? beans.endingWith("DataSource") : candidates)
+        .flatMap(bean -> of(bean, LONGEST_CHAIN));
+  }
+
+  private List<Bean> entityManagerFactories() {
+    return Stream.of("EntityManagerFactory", "EntityManagerFactoryBean")
+        .flatMap(ending -> beans.endingWith(ending).stream())
+        .toList();
+  }
+
+  private Map<String, DatabaseBeans> describe() {
+    List<Bean> sources = beans.endingWith("DataSource");
+    boolean migratesPrimary = sources.stream().noneMatch(Databases::isMigrated);
+    Map<String, DatabaseBeans> found = new LinkedHashMap<>();
+    for (Bean source : sources) {
+      Optional<String> database = of(source, LONGEST_CHAIN);
+      found.put(
+          database.orElseThrow(),
+          new DatabaseBeans(
+              nameOf(source),
+              source.isPrimary(),
+              entityManagerFactories().stream()
+                  .filter(factory -> of(factory, LONGEST_CHAIN).equals(database))
+                  .map(Databases::nameOf)
+                  .findFirst(),
+              migratesPrimary ? source.isPrimary() : isMigrated(source)));
+    }
+    return found;
+  }
+
+  private static String nameOf(Bean bean) {
+    return bean.names().stream().findFirst().orElse(bean.method().declaration().name());
+  }
+
+  private static boolean isMigrated(Bean source) {
+    return Stream.of("FlywayDataSource", "LiquibaseDataSource")
+        .anyMatch(source.method().declaration()::hasAnnotation);
   }
 
   private Optional<String> ofRepository(String type) {

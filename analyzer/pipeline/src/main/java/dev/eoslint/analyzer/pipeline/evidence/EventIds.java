@@ -3,9 +3,11 @@ package dev.eoslint.analyzer.pipeline.evidence;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
+import dev.eoslint.analyzer.ir.TypeName;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.FixContext.EventId;
+import dev.eoslint.analyzer.model.InboxCall;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
@@ -25,6 +27,7 @@ import java.util.stream.Stream;
  */
 record EventIds(MethodSymbol entry, boolean copiesRecord) {
   private static final String RECORD = "ConsumerRecord";
+  private static final Set<String> BATCHES = Set.of("List", "Collection", "Set", RECORD + "s");
 
   /** Returns the expression for a place in the receiving method. */
   Optional<EventId> inEntry(Site place) {
@@ -50,6 +53,79 @@ record EventIds(MethodSymbol entry, boolean copiesRecord) {
                         && received.contains(callee.owner().resolve(each.type()).name()))
             .toList(),
         callee.owner());
+  }
+
+  /**
+   * Returns the id for a call of the inbox in the receiving method, with the parameter or the loop
+   * that it takes to get one.
+   *
+   * @param place a write that the call will contain
+   */
+  InboxCall.Id forInbox(Site place) {
+    Optional<EventId> visible = inEntry(place);
+    Optional<Variable> batch =
+        entry.declaration().parameters().stream()
+            .filter(each -> BATCHES.contains(entry.owner().resolve(each.type()).simpleName()))
+            .filter(each -> !each.hasAnnotation("Header"))
+            .findFirst();
+    String name = freeName("record", entry);
+    if (batch.isEmpty()) {
+      return visible.isPresent() || copiesRecord
+          ? new InboxCall.Id(visible, Optional.empty(), false, Optional.empty())
+          : new InboxCall.Id(
+              Optional.of(positionOf(name)),
+              Optional.of(RECORD + "<?, ?> " + name),
+              false,
+              Optional.empty());
+    } else if (entry
+        .find(Statement.Loop.class)
+        .anyMatch(loop -> loop.site().contains(place) && isOverRecords(loop))) {
+      return new InboxCall.Id(visible, Optional.empty(), true, Optional.empty());
+    }
+    TypeName all = batch.get().type();
+    Optional<TypeName> element =
+        all.name().endsWith(RECORD + "s")
+            ? Optional.of(new TypeName(all.site(), RECORD, all.arguments(), 0))
+            : all.arguments().stream().findFirst();
+    return new InboxCall.Id(
+        element.flatMap(
+            type ->
+                idAmong(
+                    List.of(new Variable(place, name, type, Optional.empty(), Set.of(), List.of())),
+                    entry.owner())),
+        Optional.empty(),
+        true,
+        element.map(
+            type -> "for (%s %s : %s)".formatted(spelling(type), name, batch.get().name())));
+  }
+
+  private static String spelling(TypeName type) {
+    String arguments =
+        type.arguments().stream().map(EventIds::spelling).collect(Collectors.joining(", "));
+    return (type.wildcard() ? "? extends " : "")
+        + type.name()
+        + (arguments.isEmpty() ? "" : "<" + arguments + ">")
+        + "[]".repeat(type.arrayDepth());
+  }
+
+  /** Returns {@code name}, with a number if a method or its class uses that already. */
+  static String freeName(String name, MethodSymbol method) {
+    Set<String> used =
+        Stream.concat(
+                method.declaration().parameters().stream().map(Variable::name),
+                method.locals().stream().map(local -> local.declaration().name()))
+            .collect(Collectors.toSet());
+    return Stream.iterate(1, number -> number + 1)
+        .map(number -> number == 1 ? name : name + number)
+        .filter(each -> !used.contains(each) && method.owner().fieldInScope(each).isEmpty())
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static EventId positionOf(String record) {
+    return new EventId(
+        "%1$s.topic() + \"-\" + %1$s.partition() + \"-\" + %1$s.offset()".formatted(record),
+        /* isOffset= */ true);
   }
 
   /** Returns whether a loop runs over the records of a batch or a poll. */
@@ -119,11 +195,7 @@ record EventIds(MethodSymbol entry, boolean copiesRecord) {
                         !copiesRecord
                             && Set.of(RECORD, "ConsumerRecordMetadata")
                                 .contains(scope.resolve(each.type()).simpleName()))
-                .map(
-                    each ->
-                        "%1$s.topic() + \"-\" + %1$s.partition() + \"-\" + %1$s.offset()"
-                            .formatted(each.name()))
-                .map(code -> new EventId(code, /* isOffset= */ true)))
+                .map(each -> positionOf(each.name())))
         .findFirst();
   }
 

@@ -10,13 +10,11 @@ import dev.eoslint.analyzer.facts.TransactionBoundary;
 import dev.eoslint.analyzer.facts.Transactions;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
-import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.FailureDomain;
 import dev.eoslint.analyzer.model.FixContext;
-import dev.eoslint.analyzer.model.FixContext.SqlClient;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.pipeline.program.Accesses;
 import dev.eoslint.analyzer.pipeline.program.FlowCode;
@@ -31,18 +29,6 @@ import java.util.stream.Stream;
 
 /** Finds the {@link FixContext} of a flow. */
 record FixSurvey(FlowCode code, StoreSetup stores) {
-  private static final Map<String, SqlClient> CLIENTS =
-      Map.of(
-          "JdbcTemplate",
-          SqlClient.JDBC_TEMPLATE,
-          "JdbcOperations",
-          SqlClient.JDBC_TEMPLATE,
-          "JdbcClient",
-          SqlClient.JDBC_CLIENT,
-          "DSLContext",
-          SqlClient.JOOQ,
-          "EntityManager",
-          SqlClient.ENTITY_MANAGER);
 
   FixContext find() {
     Site declaration = code.flow().origin().declaration();
@@ -88,7 +74,7 @@ record FixSurvey(FlowCode code, StoreSetup stores) {
                                 changesEntity()
                                     || (!calls.isEmpty()
                                         && stores.dialect() != FixContext.SqlDialect.OTHER)))
-            .map(access -> database(entry, access)),
+            .map(access -> database(ids, access, work)),
         List.copyOf(calls.values()));
   }
 
@@ -101,7 +87,7 @@ record FixSurvey(FlowCode code, StoreSetup stores) {
         .anyMatch(write -> write.store().startsWith(FailureDomain.RELATIONAL_DATABASE.name()));
   }
 
-  private static Stream<Site> wayTo(Event event) {
+  static Stream<Site> wayTo(Event event) {
     return Stream.concat(
         event.frame().path().stream().map(CallStep::site), Stream.of(event.site()));
   }
@@ -177,42 +163,17 @@ record FixSurvey(FlowCode code, StoreSetup stores) {
                         .anyMatch(field -> field.hasAnnotation("TimeToLive")));
   }
 
-  /**
-   * Takes the client that the receiving class has, or else one that Spring can inject and that
-   * joins the transaction of the access.
-   */
-  private FixContext.Database database(MethodSymbol entry, Event access) {
-    TypeSymbol owner = entry.owner();
-    boolean ofSpring =
-        owner
-                .annotationTypes(entry.declaration().annotations())
-                .anyMatch(name -> name.startsWith("org.springframework.kafka."))
-            && !stores.hasDataModule("r2dbc");
-    Optional<Variable> field = clientIn(owner);
-    TypeSymbol caller = access.frame().type();
-    SqlClient injected =
-        clientIn(caller)
-            .map(each -> kindOf(each, caller))
-            .orElse(
-                stores.hasDataModule("jpa") ? SqlClient.ENTITY_MANAGER : SqlClient.JDBC_TEMPLATE);
+  private FixContext.Database database(EventIds ids, Event access, List<Event> work) {
+    MethodSymbol entry = ids.entry();
     Optional<Site> opened =
         Transactions.around(access.frame()).database().map(TransactionBoundary::site);
-
+    boolean ofSpring =
+        entry
+            .owner()
+            .annotationTypes(entry.declaration().annotations())
+            .anyMatch(name -> name.startsWith("org.springframework.kafka."));
     return new FixContext.Database(
-        stores.dialect(),
-        field.map(each -> kindOf(each, owner)).orElse(ofSpring ? injected : SqlClient.OTHER),
-        field.map(Variable::name),
         entry.annotationsWithOwner().anyMatch(each -> opened.equals(Optional.of(each.site()))),
-        ofSpring ? Optional.of(stores.transactionManager()) : Optional.empty());
-  }
-
-  private static Optional<Variable> clientIn(TypeSymbol type) {
-    return type.declaration().fields().stream()
-        .filter(field -> kindOf(field, type) != SqlClient.OTHER)
-        .findFirst();
-  }
-
-  private static SqlClient kindOf(Variable field, TypeSymbol owner) {
-    return CLIENTS.getOrDefault(owner.resolve(field.type()).simpleName(), SqlClient.OTHER);
+        ofSpring ? new InboxSurvey(code, ids, work, access).find(stores) : Optional.empty());
   }
 }

@@ -3,15 +3,14 @@ package dev.eoslint.analyzer.dialect.effect.call;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.engine.spi.CallObserver;
 import dev.eoslint.analyzer.engine.spi.Invocation;
-import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.facts.DatabaseBeans;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
-import dev.eoslint.analyzer.model.FixContext;
 import dev.eoslint.analyzer.model.FixContext.SqlDialect;
+import dev.eoslint.analyzer.model.InboxClass;
 import dev.eoslint.analyzer.source.Deferred;
 import dev.eoslint.analyzer.source.FileKind;
-import dev.eoslint.analyzer.symbols.ConstantTexts;
-import java.util.Comparator;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +27,6 @@ public final class StoreSetup implements CallObserver {
   private final Map<LibraryName, Boolean> known = new HashMap<>();
   private final Deferred<SqlDialect> dialect = new Deferred<>(this::findDialect);
 
-  private final Deferred<FixContext.Manager> manager = new Deferred<>(this::findManager);
-
   public StoreSetup(ModuleContext module) {
     this.module = module;
   }
@@ -43,35 +40,14 @@ public final class StoreSetup implements CallObserver {
     return dialect.get();
   }
 
-  /** Returns the bean that opens a transaction of the relational database. */
-  public FixContext.Manager transactionManager() {
-    return manager.get();
-  }
-
-  private FixContext.Manager findManager() {
-    List<String> classes =
-        List.of("JpaTransactionManager", "JdbcTransactionManager", "DataSourceTransactionManager");
-    return classes.stream()
-        .flatMap(name -> module.project().filesContaining(name).stream())
-        .flatMap(file -> module.project().typesIn(file).stream())
-        .flatMap(type -> type.declaredMethods(method -> method.hasAnnotation("Bean")))
-        .filter(
-            method ->
-                method
-                    .find(Expression.Creation.class)
-                    .anyMatch(made -> classes.contains(made.type().simpleName())))
-        .sorted(Comparator.comparing(method -> !method.declaration().hasAnnotation("Primary")))
-        .map(
-            method ->
-                method.declaration().annotations().stream()
-                    .filter(each -> each.simpleName().equals("Bean"))
-                    .flatMap(
-                        bean -> ConstantTexts.in(bean, method.owner(), "value", "name").stream())
-                    .findFirst()
-                    .orElse(method.declaration().name()))
-        .findFirst()
-        .map(bean -> new FixContext.Manager(bean, /* exists= */ true))
-        .orElseGet(() -> new FixContext.Manager("transactionManager", hasDataModule("jpa")));
+  /**
+   * Returns the inbox for a Spring listener; none where Spring's JPA and JDBC managers cannot open
+   * the transaction.
+   *
+   * @param database the beans of its database, if the application has several
+   */
+  public Optional<InboxClass> inboxFor(TypeSymbol listener, Optional<DatabaseBeans> database) {
+    return new InboxSetup(module, this, listener, database).find();
   }
 
   boolean isPostgresql() {
@@ -180,11 +156,11 @@ public final class StoreSetup implements CallObserver {
     return mysql ? SqlDialect.MYSQL : SqlDialect.OTHER;
   }
 
-  private Optional<KafkaVersion> boot() {
+  Optional<KafkaVersion> boot() {
     return module.dependencies().version("org.springframework.boot:spring-boot");
   }
 
-  private boolean sets(LibraryName setting) {
+  boolean sets(LibraryName setting) {
     return known.computeIfAbsent(setting, it -> settings().anyMatch(it::matches));
   }
 

@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.engine.query.CalledNames;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
+import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.library.ClassPath;
 import dev.eoslint.analyzer.model.Site;
@@ -373,16 +374,22 @@ public final class SpringBeans {
   public Stream<Bean> injectedInto(Bean bean) {
     TypeSymbol owner = bean.method().owner();
     return bean.method().declaration().parameters().stream()
-        .flatMap(
-            parameter ->
-                qualifier(parameter.annotations(), owner)
-                    .flatMap(AnnotationValue::text)
-                    .flatMap(name -> unique(matching(other -> other.answersTo(name))))
-                    .or(
-                        () ->
-                            new InjectionPoint(parameter, owner)
-                                .choose(this, BeanType.of(parameter.type(), owner)))
-                    .stream());
+        .flatMap(parameter -> injectedAs(parameter, owner).stream());
+  }
+
+  /** Returns the declared bean that a parameter or a field of {@code owner} is given. */
+  public Optional<Bean> injectedAs(Variable point, TypeSymbol owner) {
+    InjectionPoint injection = new InjectionPoint(point, owner);
+    return injection
+        .qualifier()
+        .flatMap(AnnotationValue::text)
+        .flatMap(name -> unique(matching(other -> other.answersTo(name))))
+        .or(() -> injection.choose(this, BeanType.of(point.type(), owner)));
+  }
+
+  /** Returns whether a parameter or a field of {@code owner} asks for a bean by its name. */
+  public static boolean isQualified(Variable point, TypeSymbol owner) {
+    return new InjectionPoint(point, owner).qualifier().isPresent();
   }
 
   /** Returns the beans called {@code name}. Conditions allow more than one. */

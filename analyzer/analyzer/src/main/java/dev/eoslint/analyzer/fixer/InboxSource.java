@@ -1,0 +1,147 @@
+package dev.eoslint.analyzer.fixer;
+
+import dev.eoslint.analyzer.model.FixContext.SqlDialect;
+import dev.eoslint.analyzer.model.InboxClass;
+import dev.eoslint.analyzer.model.InboxClass.Client;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Writes the source of an inbox class and the statement for its table. The source compiles with
+ * Java 8, and its SQL is standard.
+ */
+record InboxSource(InboxClass inbox) {
+  private static final Pattern BLANK = Pattern.compile("\\$\\{(\\w+)}");
+
+  /** MySQL ignores case by default, and would take two ids for one. */
+  private static final String MYSQL_ID = "VARCHAR(255) COLLATE utf8mb4_bin";
+
+  /**
+   * Returns the class. A line such as {@code #jpa} in the template starts a part for one form.
+   *
+   * @param namesBean whether the bean needs a name of its own, since another class has its name
+   */
+  String java(boolean namesBean) {
+    List<String> parts = new ArrayList<>(List.of("#all", isJdbc() ? "#jdbc" : "#jpa"));
+    if (inbox.schema().byHibernate()) {
+      parts.add("#entity");
+    }
+    StringBuilder source = new StringBuilder();
+    boolean wanted = true;
+    for (String line : template().lines().toList()) {
+      if (line.startsWith("#")) {
+        wanted = parts.contains(line);
+      } else if (wanted) {
+        source.append(line).append('\n');
+      }
+    }
+    Map<String, String> values = values(namesBean);
+    return BLANK
+        .matcher(source)
+        .replaceAll(
+            blank -> Matcher.quoteReplacement(Objects.requireNonNull(values.get(blank.group(1)))));
+  }
+
+  /**
+   * Returns the statement, in one line and without a semicolon.
+   *
+   * @param repeatable whether it may run when the table exists
+   */
+  String createTable(boolean repeatable) {
+    return "CREATE TABLE %s%s (id %s NOT NULL PRIMARY KEY, outcome VARCHAR(4000), stored_at_millis NUMERIC(19) NOT NULL)"
+        .formatted(
+            repeatable ? "IF NOT EXISTS " : "",
+            inbox.table(),
+            isMysql() ? MYSQL_ID : "VARCHAR(255)");
+  }
+
+  /** Returns the name of the table without its schema. */
+  String tableName() {
+    return inbox.table().substring(inbox.table().indexOf('.') + 1);
+  }
+
+  private boolean isJdbc() {
+    return inbox.client() == Client.JDBC;
+  }
+
+  private boolean isMysql() {
+    return inbox.dialect() == SqlDialect.MYSQL;
+  }
+
+  private Map<String, String> values(boolean namesBean) {
+    String schema = inbox.table().substring(0, Math.max(0, inbox.table().indexOf('.')));
+    return Map.of(
+        "package",
+        inbox.packageName().isEmpty() ? "" : "package " + inbox.packageName() + ";\n\n",
+        "imports",
+        imports().sorted().map("import %s;"::formatted).collect(Collectors.joining("\n")),
+        "name",
+        inbox.name(),
+        "bean",
+        namesBean ? "(\"%s.%s\")".formatted(inbox.packageName(), inbox.name()) : "",
+        "qualifier",
+        inbox.qualifier().map(bean -> "@Qualifier(\"%s\") ".formatted(escaped(bean))).orElse(""),
+        "table",
+        inbox.table(),
+        "tableAttributes",
+        "name = \"%s\"".formatted(tableName())
+            + (schema.isEmpty() ? "" : ", schema = \"%s\"".formatted(schema)),
+        "idColumn",
+        isMysql() ? " @Column(columnDefinition = \"%s\")".formatted(MYSQL_ID) : "");
+  }
+
+  private static String escaped(String text) {
+    return text.replace("\\", "\\\\").replace("\"", "\\\"");
+  }
+
+  private Stream<String> imports() {
+    List<String> imports =
+        new ArrayList<>(
+            List.of(
+                "java.lang.reflect.UndeclaredThrowableException",
+                "java.time.Duration",
+                "java.util.List",
+                "org.springframework.stereotype.Component",
+                "org.springframework.transaction.support.TransactionTemplate"));
+    String jpa =
+        inbox.client() == Client.JAVAX_PERSISTENCE ? "javax.persistence." : "jakarta.persistence.";
+    imports.addAll(
+        isJdbc()
+            ? List.of(
+                "javax.sql.DataSource",
+                "org.springframework.jdbc.core.JdbcTemplate",
+                "org.springframework.jdbc.datasource.DataSourceTransactionManager")
+            : List.of(
+                jpa + "EntityManager",
+                jpa + "EntityManagerFactory",
+                "org.springframework.orm.jpa.JpaTransactionManager",
+                "org.springframework.orm.jpa.SharedEntityManagerCreator"));
+    if (inbox.schema().byHibernate()) {
+      imports.addAll(
+          List.of(
+              "java.math.BigDecimal", jpa + "Column", jpa + "Entity", jpa + "Id", jpa + "Table"));
+    }
+    if (inbox.qualifier().isPresent()) {
+      imports.add("org.springframework.beans.factory.annotation.Qualifier");
+    }
+    return imports.stream();
+  }
+
+  private static String template() {
+    try (InputStream in = InboxSource.class.getResourceAsStream("KafkaInbox.java.txt")) {
+      return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+  }
+}

@@ -1,0 +1,73 @@
+package dev.eoslint.cli;
+
+import dev.eoslint.analyzer.check.CheckException;
+import dev.eoslint.analyzer.fixer.InboxOutcome;
+import dev.eoslint.analyzer.fixer.InboxWriter;
+import dev.eoslint.analyzer.lint.LintRequest;
+import dev.eoslint.analyzer.lint.Linter;
+import dev.eoslint.analyzer.lint.SettingsException;
+import dev.eoslint.analyzer.source.Notice;
+import dev.eoslint.reports.InboxLines;
+import dev.eoslint.reports.Printable;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Writes the inbox classes that the findings name. */
+record InboxCommand(Supplier<Linter> linter, Surroundings surroundings) implements Command {
+  private static final Usage USAGE =
+      new Usage(
+          "inbox",
+          "[OPTIONS] [PATH...]",
+          List.of(
+              "Adds the class that lets a listener write to its database once.",
+              "Writes each inbox class that a finding in the PATHs names, and adds its table to the"
+                  + " project's schema. It overwrites nothing. The exit code is 3 if a file could"
+                  + " not be written, else 0."),
+          List.of(
+              new Usage.OptionSection(
+                  "Options",
+                  List.of(
+                      ClassesOption.CLASSES,
+                      ClassPathOption.CLASSPATH,
+                      Usage.HELP,
+                      RunDetails.VERBOSE)),
+              SettingsOptions.ANALYSIS_SECTION));
+
+  @Override
+  public Usage usage() {
+    return USAGE;
+  }
+
+  @Override
+  public ExitCode run(Arguments arguments)
+      throws UsageException, SettingsException, CheckException, IOException {
+    LintRequest request = new RequestReader(linter, surroundings).read(arguments);
+    InboxOutcome outcome;
+    try (ProgressLine progress = ProgressLine.start(surroundings)) {
+      outcome = new InboxWriter(linter.get(), request, file -> true).write(progress.listener());
+    }
+    new RunDetails(arguments, surroundings).ofVersions(outcome.result());
+    for (Notice failure : outcome.result().failures()) {
+      print(failure.site() + ": incomplete: " + failure.message());
+    }
+    InboxLines lines = new InboxLines(outcome, surroundings.workingFolder());
+    for (String line : lines.done()) {
+      print(line);
+    }
+    for (String step : lines.steps()) {
+      print("warning: " + step);
+    }
+    for (String failure : lines.failures()) {
+      print("error: " + failure);
+    }
+    return outcome.failures().isEmpty() && !outcome.result().incomplete()
+        ? ExitCode.CLEAN
+        : ExitCode.FAULT;
+  }
+
+  private void print(String line) throws IOException {
+    surroundings.out().write((Printable.lines(line) + "\n").getBytes(StandardCharsets.UTF_8));
+  }
+}
