@@ -48,6 +48,11 @@
     </dependency>
     <dependency>
       <groupId>dev.eoslint</groupId>
+      <artifactId>eoslint-cli</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.eoslint</groupId>
       <artifactId>eoslint-rules</artifactId>
       <scope>test</scope>
     </dependency>

@@ -31,7 +31,7 @@ record Combination(
 
   static final String NONE = "none";
 
-  private static final List<String> BOOT_VERSIONS = List.of("2.7.18", "4.2.0");
+  static final List<String> BOOT_VERSIONS = List.of("2.7.18", "4.2.0");
 
   /** JPA stands twice, since most services use it. */
   private static final List<String> CLIENTS = List.of("jpa", "jpa", "jdbc", "mongodb", "redis");

@@ -5,6 +5,8 @@ import static java.util.stream.Collectors.joining;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -124,9 +126,15 @@ record Project(Parts parts, String boot, Path root) {
     return manager.isEmpty() ? "" : "@Transactional(\"%s\")\n  ".formatted(manager);
   }
 
+  /** Imports what the source mentions. Of two types with one simple name, the later one wins. */
   private String withImports(String source) {
-    return Stream.of((IMPORTS + parts.text("imports")).split("\\s+", 0))
-        .filter(name -> mentions(source, name.substring(name.lastIndexOf('.') + 1)))
+    Map<String, String> known = new LinkedHashMap<>();
+    for (String name : (IMPORTS + parts.text("imports")).split("\\s+", 0)) {
+      known.put(name.substring(name.lastIndexOf('.') + 1), name);
+    }
+    return known.keySet().stream()
+        .filter(simpleName -> mentions(source, simpleName))
+        .map(known::get)
         .map(name -> boot.startsWith("2.") ? name.replace("jakarta.", "javax.") : name)
         .map("import %s;\n"::formatted)
         .collect(joining("", "package example;\n\n", "\n" + source));
@@ -146,18 +154,32 @@ record Project(Parts parts, String boot, Path root) {
         .formatted(parts.server().setting(boot), parts.text("url"), parts.text("properties"));
   }
 
-  private String pom() {
+  /** Returns each dependency as {@code group:artifact}, with a version if Boot's does not fit. */
+  List<String> dependencies() {
     String starter = "org.springframework.boot:spring-boot-starter-";
-    String dependencies =
-        Stream.of(
+    return Stream.concat(
+            Stream.of(
                 starter + parts.text("starter"),
                 boot.startsWith("4.")
                     ? starter + "kafka"
                     : "org.springframework.kafka:spring-kafka",
-                parts.server() == Server.POSTGRESQL ? "org.postgresql:postgresql" : "")
-            .filter(artifact -> !artifact.isEmpty())
-            .map(artifact -> artifact.replace(":", "</groupId><artifactId>"))
-            .map("    <dependency><groupId>%s</artifactId></dependency>\n"::formatted)
+                parts.server() == Server.POSTGRESQL ? "org.postgresql:postgresql" : ""),
+            Stream.of(parts.text("dependencies").split("\\s+", 0)))
+        .filter(artifact -> !artifact.isEmpty())
+        .toList();
+  }
+
+  String pom() {
+    String dependencies =
+        dependencies().stream()
+            .map(artifact -> artifact.split(":", 0))
+            .map(
+                names ->
+                    "    <dependency><groupId>%s</groupId><artifactId>%s</artifactId>%s</dependency>\n"
+                        .formatted(
+                            names[0],
+                            names[1],
+                            names.length > 2 ? "<version>" + names[2] + "</version>" : ""))
             .collect(joining());
     return """
         <project>

@@ -75,19 +75,7 @@ final class SharedService {
     Path driver = Files.createDirectories(project.sources().resolveSibling("driver"));
     Files.copy(
         Path.of("src/test/resources/combinations/Driver.java.txt"), driver.resolve("Driver.java"));
-    Process maven =
-        new ProcessBuilder(
-                "mvn",
-                "--batch-mode",
-                "--quiet",
-                "compile",
-                "dependency:build-classpath",
-                "-Dmdep.outputFile=jars")
-            .directory(project.root().toFile())
-            .redirectErrorStream(true)
-            .start();
-    String log = new String(maven.getInputStream().readAllBytes(), UTF_8);
-    assertThat(maven.waitFor()).as(log).isZero();
+    Maven.run(project.root(), "compile", "dependency:build-classpath", "-Dmdep.outputFile=jars");
     return project.root().resolve("target/classes")
         + File.pathSeparator
         + Files.readString(project.root().resolve("jars"));
@@ -148,7 +136,7 @@ final class SharedService {
         masked(output), store.read().stream().map(SharedService::masked).sorted().toList());
   }
 
-  private static String masked(String text) {
+  static String masked(String text) {
     return GENERATED.matcher(text).replaceAll("*");
   }
 

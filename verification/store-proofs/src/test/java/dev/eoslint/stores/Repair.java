@@ -1,0 +1,133 @@
+package dev.eoslint.stores;
+
+import dev.eoslint.cli.InProcess;
+import dev.eoslint.stores.Surroundings.Reader;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Edits a generated service as a user would who does what the first build prints, and no more. */
+final class Repair {
+
+  private static final Pattern FIELD = Pattern.compile("(?m)^(@Autowired .*;).*\\n");
+  private static final Pattern BLANK = Pattern.compile("(?<![\\w.])<([a-z][^<>\\n]*)>");
+  private static final Pattern OUTCOME = Pattern.compile("String (\\w+) =\\s+\\w+\\.once\\(");
+  private static final Pattern LOOP = Pattern.compile("for \\(.* (\\w+) : ");
+
+  private final Project project;
+  private final Billing billing;
+  private final List<Parts> findings;
+  private Map<String, String> classes;
+
+  /** Advice that cannot be followed without guessing. */
+  static final class Unclear extends Exception {
+    private static final long serialVersionUID = 1;
+
+    Unclear(String message) {
+      super(message);
+    }
+  }
+
+  Repair(Surroundings choices, Project project, Gate build) {
+    this.project = project;
+    billing = new Billing(choices);
+    findings =
+        build.findings().stream()
+            .filter(finding -> Gate.fails(finding) || choices.reader() == Reader.FOLLOWS_INFOS)
+            .toList();
+  }
+
+  boolean hasCodeForWrite() {
+    return codeForWrite().isPresent();
+  }
+
+  void apply() throws IOException, Unclear {
+    if (findings.stream().anyMatch(finding -> printed(finding).contains("eoslint inbox"))) {
+      InProcess command = InProcess.run(project.root(), "inbox");
+      if (command.exitCode() != 0) {
+        throw new Unclear("'eoslint inbox' has failed: " + command.err());
+      }
+    }
+    pasteIntoListener(codeForWrite().orElseThrow());
+    List<String> beans = new ArrayList<>();
+    for (Parts finding : findings) {
+      String code = javaOf(finding);
+      if (code.contains("@Bean") && !beans.contains(code)) {
+        beans.add(code);
+        addMember("Wiring", code);
+      }
+    }
+    ManagerEdits managers = new ManagerEdits(new Wiring(billing.choices()));
+    for (Parts finding : findings) {
+      if (finding.text("rule").equals("transaction-manager-mismatch")) {
+        classes.put("Wiring", managers.follow(finding.text("fix"), classes.get("Wiring")));
+      }
+    }
+    project.write(classes);
+  }
+
+  /** Returns the first snippet with a blank for the writes. */
+  private Optional<String> codeForWrite() {
+    return findings.stream()
+        .map(Repair::javaOf)
+        .filter(code -> BLANK.matcher(code).results().anyMatch(it -> it.group().contains("write")))
+        .findFirst();
+  }
+
+  private void pasteIntoListener(String snippet) throws Unclear {
+    List<String> fields = FIELD.matcher(snippet).results().map(field -> field.group(1)).toList();
+    String code = FIELD.matcher(snippet).replaceAll("") + "\n";
+    Matcher loop = LOOP.matcher(code);
+    String body;
+    if (loop.find()) {
+      // Its loop replaces the listener's.
+      int start = code.indexOf('\n', loop.end()) + 1;
+      body =
+          code.substring(0, start).replaceAll("\\b" + loop.group(1) + "\\b", billing.element())
+              + billing.locals()
+              + filled(
+                  code.substring(start)
+                      .replaceAll("\\b" + loop.group(1) + "\\b(?=\\.)", billing.element()));
+    } else {
+      body = billing.forEachOrder(billing.locals() + filled(code));
+    }
+    classes = billing.classes(body);
+    fields.forEach(field -> addMember("Billing", field));
+  }
+
+  /** Returns the listener's checks, writes and sends, arranged as the snippet shows. */
+  private String filled(String code) throws Unclear {
+    Matcher outcome = OUTCOME.matcher(code);
+    String rest = code.replace("return <the outcome>;", "").replace("<sends>", "");
+    for (var blank : BLANK.matcher(rest).results().toList()) {
+      String text = blank.group(1);
+      if (text.equals("checks and database writes")) {
+        rest = rest.replace(blank.group(), billing.returningOutcome());
+      } else if (text.equals("send the outcome") && outcome.find(0)) {
+        rest = rest.replace(blank.group(), billing.sending(outcome.group(1)));
+      } else if (!text.equals("database writes")) {
+        throw new Unclear("Nothing is known to fill " + blank.group());
+      }
+    }
+    String guard = rest;
+    return guard.contains("<database writes>")
+        ? billing.handling(writes -> guard.replace("<database writes>", writes))
+        : guard;
+  }
+
+  private void addMember(String type, String member) {
+    classes.put(type, Billing.withMember(classes.get(type), member));
+  }
+
+  private static String printed(Parts finding) {
+    return finding.text("fix") + "\n" + finding.text("fixCode");
+  }
+
+  private static String javaOf(Parts finding) {
+    return finding.text("fixCodeLanguage").equals("java") ? finding.text("fixCode") : "";
+  }
+}
