@@ -3,10 +3,9 @@ package dev.eoslint.stores;
 import dev.eoslint.cli.InProcess;
 import dev.eoslint.stores.Surroundings.Reader;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -17,6 +16,7 @@ final class Repair {
   private static final Pattern BLANK = Pattern.compile("(?<![\\w.])<([a-z][^<>\\n]*)>");
   private static final Pattern OUTCOME = Pattern.compile("String (\\w+) =\\s+\\w+\\.once\\(");
   private static final Pattern LOOP = Pattern.compile("for \\(.* (\\w+) : ");
+  private static final Predicate<String> IS_BEAN = code -> code.contains("@Bean");
 
   private final Project project;
   private final Billing billing;
@@ -42,7 +42,7 @@ final class Repair {
   }
 
   boolean hasCodeForWrite() {
-    return codeForWrite().isPresent();
+    return !snippets(IS_BEAN.negate()).isEmpty();
   }
 
   void apply() throws IOException, Unclear {
@@ -52,15 +52,12 @@ final class Repair {
         throw new Unclear("'eoslint inbox' has failed: " + command.err());
       }
     }
-    pasteIntoListener(codeForWrite().orElseThrow());
-    List<String> beans = new ArrayList<>();
-    for (Parts finding : findings) {
-      String code = javaOf(finding);
-      if (code.contains("@Bean") && !beans.contains(code)) {
-        beans.add(code);
-        addMember("Wiring", code);
-      }
+    List<String> forListener = snippets(IS_BEAN.negate());
+    if (forListener.size() > 1) {
+      throw new Unclear("The listener is given different code: " + forListener);
     }
+    pasteIntoListener(forListener.get(0));
+    snippets(IS_BEAN).forEach(bean -> addMember("Wiring", bean));
     ManagerEdits managers = new ManagerEdits(new Wiring(billing.choices()));
     for (Parts finding : findings) {
       if (finding.text("rule").equals("transaction-manager-mismatch")) {
@@ -70,12 +67,12 @@ final class Repair {
     project.write(classes);
   }
 
-  /** Returns the first snippet with a blank for the writes. */
-  private Optional<String> codeForWrite() {
+  private List<String> snippets(Predicate<String> wanted) {
     return findings.stream()
         .map(Repair::javaOf)
-        .filter(code -> BLANK.matcher(code).results().anyMatch(it -> it.group().contains("write")))
-        .findFirst();
+        .filter(wanted.and(code -> !code.isEmpty()))
+        .distinct()
+        .toList();
   }
 
   private void pasteIntoListener(String snippet) throws Unclear {
