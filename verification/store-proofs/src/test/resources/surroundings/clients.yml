@@ -40,7 +40,10 @@ imports: |
   org.springframework.kafka.listener.DeadLetterPublishingRecoverer
   org.springframework.kafka.listener.DefaultAfterRollbackProcessor
   org.springframework.kafka.listener.DefaultErrorHandler
+  org.springframework.kafka.listener.adapter.ConsumerRecordMetadata
+  org.springframework.kafka.support.KafkaHeaders
   org.springframework.kafka.transaction.KafkaTransactionManager
+  org.springframework.messaging.handler.annotation.Header
   org.springframework.orm.jpa.JpaTransactionManager
   org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean
   org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter

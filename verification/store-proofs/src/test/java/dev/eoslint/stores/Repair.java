@@ -12,6 +12,8 @@ import java.util.regex.Pattern;
 /** Edits a generated service as a user would who does what the first build prints, and no more. */
 final class Repair {
 
+  private static final String WRITES = "<database writes>";
+  private static final Pattern PARAMETER = Pattern.compile("// Add a parameter to \\S+ (.*)");
   private static final Pattern FIELD = Pattern.compile("(?m)^(@Autowired .*;).*\\n");
   private static final Pattern BLANK = Pattern.compile("(?<![\\w.])<([a-z][^<>\\n]*)>");
   private static final Pattern OUTCOME = Pattern.compile("String (\\w+) =\\s+\\w+\\.once\\(");
@@ -93,6 +95,11 @@ final class Repair {
       body = billing.forEachOrder(billing.locals() + filled(code));
     }
     classes = billing.classes(body);
+    Matcher parameter = PARAMETER.matcher(snippet);
+    if (parameter.find()) {
+      String own = "(" + billing.choices().input().parameter;
+      classes.put("Billing", classes.get("Billing").replace(own, own + ", " + parameter.group(1)));
+    }
     fields.forEach(field -> addMember("Billing", field));
   }
 
@@ -102,17 +109,19 @@ final class Repair {
     String rest = code.replace("return <the outcome>;", "").replace("<sends>", "");
     for (var blank : BLANK.matcher(rest).results().toList()) {
       String text = blank.group(1);
-      if (text.equals("checks and database writes")) {
-        rest = rest.replace(blank.group(), billing.returningOutcome());
+      if (text.endsWith("database writes")) {
+        rest = rest.replace(blank.group(), outcome.find(0) ? billing.returningOutcome() : WRITES);
+      } else if (text.contains("unique to the event") && billing.choices().input().hasEventId()) {
+        rest = rest.replace(blank.group(), "order.eventId()");
       } else if (text.equals("send the outcome") && outcome.find(0)) {
         rest = rest.replace(blank.group(), billing.sending(outcome.group(1)));
-      } else if (!text.equals("database writes")) {
+      } else {
         throw new Unclear("Nothing is known to fill " + blank.group());
       }
     }
     String guard = rest;
-    return guard.contains("<database writes>")
-        ? billing.handling(writes -> guard.replace("<database writes>", writes))
+    return guard.contains(WRITES)
+        ? billing.handling(writes -> guard.replace(WRITES, writes))
         : guard;
   }
 

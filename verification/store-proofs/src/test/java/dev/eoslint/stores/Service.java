@@ -134,7 +134,7 @@ final class Service implements AutoCloseable {
         .collect(joining(","));
   }
 
-  private static Path compile(Project project) throws IOException {
+  static Path compile(Project project) throws IOException {
     Path classes = Files.createDirectories(project.root().resolve("target/classes"));
     List<String> options = List.of("-parameters", "-proc:none", "-d", classes.toString());
     StringWriter errors = new StringWriter();

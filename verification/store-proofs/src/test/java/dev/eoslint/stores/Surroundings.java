@@ -119,6 +119,7 @@ record Surroundings(
   /** The listener's parameter. */
   enum Input {
     PAYLOAD("Order order"),
+    PAYLOAD_WITHOUT_EVENT_ID("Order order"),
     RECORD("ConsumerRecord<String, Order> record"),
     RECORD_WITHOUT_EVENT_ID("ConsumerRecord<String, Order> record"),
     PAYLOADS("List<Order> orders"),
@@ -140,7 +141,7 @@ record Surroundings(
     }
 
     boolean hasEventId() {
-      return this != RECORD_WITHOUT_EVENT_ID && this != RECORDS_WITHOUT_EVENT_ID;
+      return !name().endsWith("WITHOUT_EVENT_ID");
     }
   }
 
