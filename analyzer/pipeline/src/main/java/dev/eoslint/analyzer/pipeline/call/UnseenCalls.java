@@ -12,6 +12,7 @@ import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.facts.Event.Risk;
 import dev.eoslint.analyzer.facts.Transactions;
 import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.knowledge.library.LibraryTypes;
 import dev.eoslint.analyzer.knowledge.library.ThreadApi;
 import dev.eoslint.analyzer.knowledge.names.Guess;
@@ -95,7 +96,7 @@ public record UnseenCalls(CallDefaults defaults) {
 
   /** Returns whether an executor gets a task of unknown code. */
   static boolean executesUnknownTask(Invocation call) {
-    return call.method().equals("execute")
+    return (LibraryMethod.SUBMITS.has(call.method()) || call.method().startsWith("schedule"))
         && LibraryTypes.isExecutor(call.typeName())
         && call.argument(0)
             .filter(
