@@ -1,6 +1,6 @@
 - name: removes the flag
   fixture: client-properties-file
-  advice: Remove the setting
+  advice: Remove transaction.two.phase.commit.enable
   edits:
     - {file: producer.properties, old: 'transaction.two.phase.commit.enable=true', new: ''}
 

@@ -317,7 +317,7 @@ idioms:
       parcels.save(new Parcel(null, event.amount()));
     pasted: FIX
     blanks:
-      the object with this id: new Parcel(id, event.amount())
+      the object with this id: new Parcel(deduplicationId, event.amount())
   pasted-condition:
     retry: harmless
     code: |

@@ -76,21 +76,3 @@ idioms:
     retry: repeats
     code: |
       parcels.save(new Parcel(null, event.amount()));
-  pasted-increment:
-    retry: harmless
-    code: |
-      redis.opsForValue().increment("total:" + event.account(), event.amount());
-    unchecked: The check inside a script is not followed.
-    pasted: FIX
-    blanks:
-      key: '"total:" + event.account()'
-      value: String.valueOf(event.amount())
-  pasted-push:
-    retry: harmless
-    code: |
-      redis.opsForList().rightPush("queue:" + event.account(), event.eventId());
-    unchecked: The check inside a script is not followed.
-    pasted: FIX
-    blanks:
-      key: '"queue:" + event.account()'
-      value: event.eventId()

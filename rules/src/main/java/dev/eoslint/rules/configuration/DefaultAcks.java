@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.model.DeliveryDependency;
 import dev.eoslint.analyzer.model.Effective;
 import dev.eoslint.analyzer.model.FrameworkDefault;
 import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.FixIntent;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Severity;
@@ -33,8 +34,7 @@ record DefaultAcks(ConfiguredClient producer, FrameworkDefault acks) {
                     .map(
                         id ->
                             each.conflict(
-                                Problem.at(
-                                    id.site(), each.message(" on a transactional producer")))));
+                                id.site(), each.message(" on a transactional producer"))));
   }
 
   /** Returns the producers that ask for idempotence, which Kafka refuses to create. */
@@ -47,10 +47,8 @@ record DefaultAcks(ConfiguredClient producer, FrameworkDefault acks) {
                     .map(
                         on ->
                             each.conflict(
-                                Problem.at(
-                                    on.setting().site(),
-                                    each.message(
-                                        ", which conflicts with enable.idempotence=true")))));
+                                on.setting().site(),
+                                each.message(", which conflicts with enable.idempotence=true"))));
   }
 
   /** Returns the producers that run and can lose records. Those of a module share one cause. */
@@ -104,9 +102,9 @@ record DefaultAcks(ConfiguredClient producer, FrameworkDefault acks) {
     return "acks defaults to 1%s%s.".formatted(Profiles.inProfile(producer.config()), rest);
   }
 
-  private Problem conflict(Problem problem) {
+  private Problem conflict(Site site, String message) {
     Problem explained =
-        problem
+        Problem.at(site, message)
             .withSeverity(Severity.WARNING)
             .withWhy(
                 acks.explanation() + ", so creating the producer fails with a ConfigException.")

@@ -16,6 +16,7 @@ import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.setting.ConfiguredClient;
 import dev.eoslint.rules.setting.Keys;
+import dev.eoslint.rules.setting.SettingRemoval;
 import dev.eoslint.rules.setting.Stated;
 import dev.eoslint.rules.setting.StreamsClient;
 import java.util.ArrayList;
@@ -71,17 +72,20 @@ public final class MisspelledGuaranteeKey implements Rule {
   }
 
   private static Problem problem(ConfiguredClient client, Setting setting, String meant) {
+    SettingRemoval removal = new SettingRemoval(setting, client.application());
+    String orRemove = removal.isNeeded() ? "" : ", or remove it";
     Problem problem =
         Problem.at(
                 setting.site(),
                 "'%s' is not a %s configuration key.".formatted(setting.key(), client.noun()))
             .withWhy("Kafka ignores unknown keys, so %s.".formatted(consequence(client, meant)))
             .withFix(
-                "Rename the key to %s%s."
+                "Rename the key to %s%s%s."
                     .formatted(
                         respelled(setting, meant),
+                        removal.reader().map(", also where %s reads it"::formatted).orElse(""),
                         breaksSends(client.client(), meant)
-                            ? " and send only inside transactions, or remove it"
+                            ? " and send only inside transactions" + orRemove
                             : ""))
             .withRelated(client.creation(), client.label());
     return intent(client, setting, meant).map(problem::withIntent).orElse(problem);

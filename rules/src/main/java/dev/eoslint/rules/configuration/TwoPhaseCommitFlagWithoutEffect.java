@@ -12,6 +12,7 @@ import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.setting.ConfiguredClient;
 import dev.eoslint.rules.setting.Keys;
+import dev.eoslint.rules.setting.SettingRemoval;
 import dev.eoslint.rules.setting.Stated;
 import java.util.List;
 import java.util.Optional;
@@ -70,8 +71,7 @@ public final class TwoPhaseCommitFlagWithoutEffect implements Rule {
             Severity.ERROR,
             producer.phrase(flag) + ", which conflicts with transaction.timeout.ms.")
         .withWhy("Creating the producer fails with a ConfigException.")
-        .withFix(
-            "Remove %s: no client up to 4.4 implements it.".formatted(flag.setting().spelling()))
+        .withFix(removal(producer, flag) + ": no client up to 4.4 implements it.")
         .withRelated(timeout.site(), "sets %s".formatted(timeout.spelling()));
   }
 
@@ -82,6 +82,11 @@ public final class TwoPhaseCommitFlagWithoutEffect implements Rule {
             Severity.WARNING,
             producer.phrase(flag) + ", but no client up to 4.4 implements it.")
         .withWhy("The transaction still times out and is not atomic with a database transaction.")
-        .withFix("Remove the setting, and use an outbox table or idempotent database writes.");
+        .withFix(
+            removal(producer, flag) + ", and use an outbox table or idempotent database writes.");
+  }
+
+  private static String removal(ConfiguredClient producer, Stated flag) {
+    return new SettingRemoval(flag.setting(), producer.application()).text();
   }
 }

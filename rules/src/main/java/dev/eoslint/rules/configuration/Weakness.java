@@ -9,6 +9,7 @@ import dev.eoslint.rules.setting.ConfiguredClient;
 import dev.eoslint.rules.setting.Keys;
 import dev.eoslint.rules.setting.ProcessingGuarantee;
 import dev.eoslint.rules.setting.SettingFix;
+import dev.eoslint.rules.setting.SettingRemoval;
 import dev.eoslint.rules.setting.Stated;
 import dev.eoslint.rules.setting.StreamsClient;
 import java.util.ArrayList;
@@ -89,8 +90,8 @@ record Weakness(Kind kind, ConfiguredClient producer, Stated culprit) {
       case Keys.IDEMPOTENCE -> SettingFix.change(setting, true).text();
       case Keys.IN_FLIGHT -> SettingFix.change(setting, MOST_IN_FLIGHT).text();
       default ->
-          "Remove %s, and limit retrying with delivery.timeout.ms instead."
-              .formatted(setting.spelling());
+          new SettingRemoval(setting, producer.application()).text()
+              + ", and limit retrying with delivery.timeout.ms instead.";
     };
   }
 

@@ -3,6 +3,7 @@ package dev.eoslint.rules.effect;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.RetryContext;
+import dev.eoslint.analyzer.rule.Advice;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Severity;
 import java.util.List;
@@ -22,21 +23,27 @@ record Compensations(List<RetryContext.Compensation> all) {
             .toList());
   }
 
-  List<Problem> fit(List<Problem> problems) {
-    return problems.stream().map(this::fit).toList();
+  /** Returns the {@code usual} advice for a request, unless it is undone or undoes another. */
+  Advice advise(Effect call, Advice usual) {
+    boolean paired =
+        all.stream()
+            .anyMatch(
+                each ->
+                    each.undo().equals(call.site()) || each.request().site().equals(call.site()));
+    return paired ? Advice.of(MOVE) : usual;
   }
 
-  private Problem fit(Problem problem) {
+  /** Returns the problems, of which those that only undo a request are infos. */
+  List<Problem> weigh(List<Problem> problems) {
+    return problems.stream().map(this::weigh).toList();
+  }
+
+  private Problem weigh(Problem problem) {
     List<Effect> undone =
         all.stream()
             .filter(each -> each.undo().equals(problem.site()))
             .map(RetryContext.Compensation::request)
             .toList();
-    if (undone.isEmpty()
-        && all.stream().noneMatch(each -> each.request().site().equals(problem.site()))) {
-      return problem;
-    }
-    Problem advised = problem.withFix(MOVE);
     // While each attempt makes the request anew, which is reported, each has to undo its own.
     // Two requests of a general client, such as a RestTemplate, may well go to different services.
     return !undone.isEmpty()
@@ -47,9 +54,9 @@ record Compensations(List<RetryContext.Compensation> all) {
                             && (request.basis() == Effect.Basis.CODE
                                 || request.basis() == Effect.Basis.IGNORED_KEY)
                             && request.declarableType().isPresent())
-        ? advised
+        ? problem
             .withSeverity(Severity.INFO)
             .withWhy(problem.why() + " It may only undo a request of the same attempt.")
-        : advised;
+        : problem;
   }
 }

@@ -77,7 +77,7 @@ public final class ExternalEffectInTransaction implements Rule {
           .forEach(problem -> problems.add(assumedIn(transaction, problem)));
     }
     inCallbacks(application).forEach(problems::add);
-    return Compensations.of(application).fit(problems);
+    return Compensations.of(application).weigh(problems);
   }
 
   private static Problem assumedIn(EvidentTransaction transaction, Problem problem) {

@@ -14,6 +14,7 @@ import dev.eoslint.analyzer.model.Pipeline;
 import dev.eoslint.analyzer.model.SideWork;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Suspect;
+import dev.eoslint.analyzer.rule.Advice;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Mitigation;
 import dev.eoslint.analyzer.rule.Needs;
@@ -25,6 +26,7 @@ import dev.eoslint.rules.hazard.HazardText;
 import dev.eoslint.rules.hazard.ProvenHarms;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -86,24 +88,22 @@ public final class ExternalEffectWithoutIdempotencyKey implements Rule {
     // A flaw in a duplicate check adds nothing to a write that is reported as unprotected.
     Set<Site> unprotected = problems.stream().map(Problem::site).collect(Collectors.toSet());
     new ProvenHarms(application, ProvenHarm.Kind.GUARD_DEFEATED)
-        .problems().stream()
+        .problems(harm -> Stream.of(), harm -> adviceForStore(harm, application)).stream()
             .filter(flaw -> !unprotected.contains(flaw.site()))
-            .map(flaw -> withFixForItsStore(flaw, application))
             .forEach(problems::add);
-    return Compensations.of(application).fit(problems);
+    return Compensations.of(application).weigh(problems);
   }
 
   /**
    * The lookup may be no duplicate check at all, so the advice is that for an unprotected write.
    */
-  private static Problem withFixForItsStore(Problem flaw, KafkaApplication application) {
+  private static Optional<Advice> adviceForStore(ProvenHarm flaw, KafkaApplication application) {
     return application.flows().stream()
         .flatMap(flow -> flow.effects().stream())
         .map(Flow.SideEffect::effect)
         .filter(effect -> effect.site().equals(flaw.site()))
         .findFirst()
-        .map(effect -> EffectFixes.forRecords(application).of(effect).addTo(flaw))
-        .orElse(flaw);
+        .map(effect -> EffectFixes.forRecords(application).of(effect));
   }
 
   /** A poll loop that is reported for never committing gets no record twice. */

@@ -1,18 +1,20 @@
 package dev.eoslint.rules.effect;
 
+import dev.eoslint.analyzer.model.Cure;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.FixContext;
+import dev.eoslint.analyzer.model.Precondition;
+import dev.eoslint.analyzer.model.Precondition.Need;
 import dev.eoslint.analyzer.rule.Advice;
-import dev.eoslint.analyzer.rule.Remedy;
 import dev.eoslint.analyzer.rule.SettingsEntry;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /**
  * Advises how a document or key-value store can recognize a retry without a transaction.
  *
- * <p>Source: {@code verification/store-proofs} runs the code on MongoDB and Redis.
+ * <p>Source: {@code verification/store-proofs} runs the code on MongoDB.
  */
 record NoSqlAdvice(EventKey key, Effect write) {
   static final String OF_GUARDED_UPSERT =
@@ -31,30 +33,29 @@ record NoSqlAdvice(EventKey key, Effect write) {
     String text =
         "Store it under the %s id, and only create it if it is absent.".formatted(key.subject());
     String method = write.call().substring(write.call().lastIndexOf('.') + 1);
-    return call()
-        .flatMap(FixContext.Call::receiver)
-        .filter(
-            any -> write.declarableType().isPresent() && Set.of("save", "insert").contains(method))
-        .map(
-            repository ->
-                Advice.of(text)
-                    .showing(
-                        Optional.of(
-                            Remedy.Snippet.java(
-                                """
-            String id = %1$s;
-            if (!%2$s.existsById(id)) {
-              %2$s.%3$s(<%4$s with this id>);
-            }
-            """
-                                    .formatted(
-                                        key.at(write),
-                                        repository,
-                                        method,
-                                        call()
-                                            .flatMap(FixContext.Call::argument)
-                                            .orElse("the object"))))))
-        .orElseGet(() -> Advice.of(text + " " + key.choice(write)));
+    String goal = text + " " + key.choice(write);
+    Optional<String> repository = call().flatMap(FixContext.Call::receiver);
+    if (repository.isEmpty()
+        || write.declarableType().isEmpty()
+        || !Set.of("save", "insert").contains(method)) {
+      return Advice.of(goal);
+    }
+    String code =
+        """
+        String %5$s = %1$s;
+        if (!%2$s.existsById(%5$s)) {
+          %2$s.%3$s(<%4$s with this id>);
+        }
+        """
+            .formatted(
+                key.at(write),
+                repository.get(),
+                method,
+                call().flatMap(FixContext.Call::argument).orElse("the object"),
+                variable());
+    Need byString =
+        Precondition.REPOSITORY_FINDS_BY_STRING.is(call().orElseThrow().findsByString());
+    return Advice.choose(List.of(Cure.inJava(text, code, List.of(byString))), goal);
   }
 
   Advice forUpdate() {
@@ -64,18 +65,17 @@ record NoSqlAdvice(EventKey key, Effect write) {
     String call = write.call();
     if (call.contains("Mongo")
         && (call.endsWith(".updateFirst") || call.endsWith(".updateMulti"))) {
-      return Advice.of(text)
-          .showing(
-              Optional.of(
-                  Remedy.Snippet.java(
-                      """
-          String id = %s;
-          %s.addCriteria(Criteria.where("processedEvents").ne(id));
-          <update>.push("processedEvents", id);
+      String code =
           """
-                          .formatted(
-                              key.at(write),
-                              call().flatMap(FixContext.Call::argument).orElse("<query>")))));
+          String %3$s = %1$s;
+          %2$s.addCriteria(Criteria.where("processedEvents").ne(%3$s));
+          <update>.push("processedEvents", %3$s);
+          """
+              .formatted(
+                  key.at(write),
+                  call().flatMap(FixContext.Call::argument).orElse("<query>"),
+                  variable());
+      return Advice.choose(List.of(Cure.inJava(text, code, List.of())), text);
     }
     return Advice.of(
         text
@@ -84,38 +84,18 @@ record NoSqlAdvice(EventKey key, Effect write) {
                 : " " + key.choice(write)));
   }
 
+  /**
+   * Returns the advice for a counter or a list, which has no code: the arguments of a script go
+   * through the template's serializer, and its keys must share a slot of a cluster.
+   */
   Advice forEntry() {
-    String text =
-        "Check the %s id, store it and make the change in one atomic operation, such as a Redis Lua script."
-            .formatted(key.subject());
-    return Optional.ofNullable(
-            Map.of(
-                    "ValueOperations.increment",
-                    "INCRBY",
-                    "ValueOperations.decrement",
-                    "DECRBY",
-                    "ListOperations.rightPush",
-                    "RPUSH",
-                    "ListOperations.leftPush",
-                    "LPUSH")
-                .get(write.call()))
-        .map(
-            command ->
-                Advice.of(text)
-                    .showing(
-                        Optional.of(
-                            Remedy.Snippet.java(
-                                """
-            String once = "if redis.call('SETNX', KEYS[2], 1) == 1 then redis.call('%s', KEYS[1], ARGV[1]) end";
-            %s.execute(RedisScript.of(once), List.of(<key>, %s), <value>);
-            """
-                                    .formatted(
-                                        command,
-                                        call()
-                                            .flatMap(FixContext.Call::receiver)
-                                            .orElse("<template>"),
-                                        key.at(write))))))
-        .orElseGet(() -> Advice.of(text + " " + key.choice(write)));
+    return Advice.of(
+        "Check the %s id, store it and make the change in one atomic operation, such as a Redis Lua script with string arguments. %s"
+            .formatted(key.subject(), key.choice(write)));
+  }
+
+  private String variable() {
+    return new CallVariables(key, write).name("deduplicationId");
   }
 
   private Optional<FixContext.Call> call() {

@@ -24,7 +24,9 @@ public record RepeatedEffects(String where, String cause) {
   Optional<Problem> problem(Effect effect, EffectFixes fixes) {
     Optional<Problem> problem =
         effect.isUnguarded() ? Optional.of(unguarded(effect)) : guardedElsewhere(effect);
-    return problem.map(found -> fixes.of(effect).addTo(found));
+    return problem.map(
+        found ->
+            Compensations.of(fixes.application()).advise(effect, fixes.of(effect)).addTo(found));
   }
 
   /** Returns the same for code outside of Kafka transactions, where less may be at stake. */

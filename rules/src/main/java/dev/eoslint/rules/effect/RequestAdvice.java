@@ -1,9 +1,10 @@
 package dev.eoslint.rules.effect;
 
+import dev.eoslint.analyzer.model.Cure;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.FixContext;
 import dev.eoslint.analyzer.rule.Advice;
-import dev.eoslint.analyzer.rule.Remedy;
+import java.util.List;
 import java.util.Optional;
 
 /** Advises an idempotency key for a request, in the spelling of its client. */
@@ -16,9 +17,9 @@ record RequestAdvice(EventKey key, Effect request) {
       return Advice.of(
           "Have the endpoint read the header and store the key in the same transaction as its change. For a known key, it must skip the change and give the same answer.");
     }
-    return header()
-        .map(code -> Advice.of(HEADER).showing(Optional.of(Remedy.Snippet.java(code))))
-        .orElseGet(() -> Advice.of(HEADER + " " + key.choice(request)))
+    return Advice.choose(
+            header().map(code -> Cure.inJava(HEADER, code, List.of())).stream().toList(),
+            HEADER + " " + key.choice(request))
         .under(key.cause("makes HTTP requests that a retry repeats"));
   }
 
@@ -37,15 +38,17 @@ record RequestAdvice(EventKey key, Effect request) {
       case "RestTemplate", "RestOperations" ->
           Optional.of(
               """
-          HttpHeaders headers = new HttpHeaders(); // send them as new HttpEntity<>(body, headers)
-          headers.set%s;
+          // Send them as new HttpEntity<>(body, %1$s), or set it on the headers that you have
+          HttpHeaders %1$s = new HttpHeaders();
+          %1$s.set%2$s;
           """
-                  .formatted(arguments));
+                  .formatted(new CallVariables(key, request).name("keyHeaders"), arguments));
       case "RestClient", "WebClient", "HttpClient", "OkHttpClient" ->
           Optional.of(".header" + arguments);
       case "HttpURLConnection" ->
           Optional.of(
-              key.callOf(request).flatMap(FixContext.Call::receiver).orElse("<connection>")
+              "// Before it connects\n"
+                  + key.callOf(request).flatMap(FixContext.Call::receiver).orElse("<connection>")
                   + ".setRequestProperty"
                   + arguments
                   + ";");
@@ -55,8 +58,8 @@ record RequestAdvice(EventKey key, Effect request) {
               .map(
                   any ->
                       """
-          // Add to %s: @RequestHeader("Idempotency-Key") String key
-          String key = %s;
+          // Add to %s: @RequestHeader("Idempotency-Key") String idempotencyKey, and pass
+          %s
           """
                           .formatted(call, key.at(request)));
     };

@@ -140,7 +140,11 @@ public record TransactionalEffects(RepeatedEffects wording) {
                         .withWhy("%s, and %s.".formatted(wording.cause(), found.description())),
                     effect,
                     effect.evidence()))
-        .map(problem -> fixes.besideCheck(effect, flaw).addTo(problem));
+        .map(
+            problem ->
+                Compensations.of(fixes.application())
+                    .advise(effect, fixes.besideCheck(effect, flaw))
+                    .addTo(problem));
   }
 
   private Optional<Problem> unproven(Effect effect, EffectFixes fixes) {
@@ -166,7 +170,8 @@ public record TransactionalEffects(RepeatedEffects wording) {
                             .formatted(flaw, wording.cause(), assumption)))
         .map(
             problem ->
-                remedy(effect, fixes)
+                Compensations.of(fixes.application())
+                    .advise(effect, remedy(effect, fixes))
                     .addTo(RepeatedEffects.explained(problem, effect, effect.evidence())));
   }
 

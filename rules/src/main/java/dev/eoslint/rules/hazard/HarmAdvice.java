@@ -6,7 +6,7 @@ import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Site;
-import dev.eoslint.analyzer.rule.Problem;
+import dev.eoslint.analyzer.rule.Advice;
 import dev.eoslint.rules.setting.AutoCommit;
 import java.util.HashMap;
 import java.util.Map;
@@ -30,7 +30,8 @@ final class HarmAdvice {
     }
   }
 
-  Problem fit(Problem problem, ProvenHarm harm) {
+  /** Returns the advice for a harm, unless the usual one fits. */
+  Optional<Advice> of(ProvenHarm harm) {
     Optional<Flow> flow = Optional.ofNullable(flowByWork.get(harm.work()));
     Optional<String> advice =
         switch (harm.kind()) {
@@ -54,9 +55,10 @@ final class HarmAdvice {
           case BUFFERED -> flow.flatMap(this::ofBuffer);
           case SEND_SKIPPED -> topologyAt(harm.site()).map(HarmAdvice::ofSkippedOutput);
           case MARKED_EARLY -> ofMark(harm);
+          case SWALLOWED, SWALLOWED_IN_TRANSACTION -> RetryAdvice.of(application).inLoop(harm);
           default -> Optional.empty();
         };
-    return advice.map(problem::withFix).orElse(problem);
+    return advice.map(Advice::of);
   }
 
   /** A mark that is no effect of any pipeline is in memory, or in a state store. */

@@ -1,8 +1,10 @@
 package dev.eoslint.rules.hazard;
 
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
+import dev.eoslint.analyzer.rule.Advice;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Severity;
+import java.util.Optional;
 
 /** Describes each kind of harm in words that fit any framework. */
 public final class HarmTexts {
@@ -14,9 +16,22 @@ public final class HarmTexts {
       "Call get() on the future of each send, and let its exception propagate.";
   private static final String FAILS = "the call that can fail";
 
-  private HarmTexts() {}
+  private final Optional<Advice> fitted;
+
+  private HarmTexts(Optional<Advice> fitted) {
+    this.fitted = fitted;
+  }
 
   public static Problem problem(ProvenHarm harm) {
+    return problem(harm, Optional.empty());
+  }
+
+  /** Returns the problem of a harm, with the usual fix unless there is one {@code fitted} to it. */
+  static Problem problem(ProvenHarm harm, Optional<Advice> fitted) {
+    return new HarmTexts(fitted).describe(harm);
+  }
+
+  private Problem describe(ProvenHarm harm) {
     String send = harm.topic().isEmpty() ? "Send" : "Send to '%s'".formatted(harm.topic());
     return switch (harm.kind()) {
       case EARLY_COMMIT ->
@@ -254,8 +269,9 @@ public final class HarmTexts {
     };
   }
 
-  private static Problem at(ProvenHarm harm, String message, String why, String fix, String other) {
-    return withOther(Problem.at(harm.site(), message).withWhy(why).withFix(fix), harm, other);
+  private Problem at(ProvenHarm harm, String message, String why, String fix, String other) {
+    Advice advice = fitted.orElseGet(() -> Advice.of(fix));
+    return withOther(advice.addTo(Problem.at(harm.site(), message).withWhy(why)), harm, other);
   }
 
   private static Problem withOther(Problem problem, ProvenHarm harm, String other) {

@@ -45,9 +45,10 @@ public final class ListenerProblems {
 
   private static Problem ofHandler(
       ProvenHarm failure, FailureHandler handler, KafkaApplication application) {
+    ProvenHarm worded = failure.in(handler, RetryAdvice.of(application).wordsFor(failure));
     return failure.kind() == ProvenHarm.Kind.SWALLOWED_IN_TRANSACTION
-        ? committed(failure, handler)
-        : withListeners(skipped(failure, handler), failure, application)
+        ? committed(worded, handler)
+        : withListeners(skipped(worded, handler), failure, application)
             .withRelated(failure.failingCall(), "the call that can fail");
   }
 

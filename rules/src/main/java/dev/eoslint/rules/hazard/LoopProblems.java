@@ -26,13 +26,18 @@ final class LoopProblems {
    */
   static Collection<Problem> of(List<ProvenHarm> harms, KafkaApplication application) {
     Map<Site, Problem> problems = new LinkedHashMap<>();
+    RetryAdvice retries = RetryAdvice.of(application);
     for (ConsumerLoop loop : application.plainConsuming().plainLoops()) {
       for (ProvenHarm harm : harms) {
         harm.context(HarmContext.Loop.class)
             .filter(context -> context.isAt(loop.poll(), loop.consumer()))
             .flatMap(
                 context ->
-                    problem(harm, context, loop, AutoCommit.of(loop.consumer(), application)))
+                    problem(
+                        harm.in(context, retries.wordsFor(harm)),
+                        context,
+                        loop,
+                        AutoCommit.of(loop.consumer(), application)))
             .ifPresent(problem -> problems.putIfAbsent(harm.site(), problem));
       }
     }
@@ -102,11 +107,11 @@ final class LoopProblems {
   }
 
   private static Problem skipped(ProvenHarm failure, String commit) {
-    return Problem.at(
-            failure.site(), "The failure of a record is only logged, and %s.".formatted(commit))
-        .withWhy(
-            "The record is never read again, so an outage loses every record that fails during it.")
-        .withFix("Send the failed record to a dead-letter topic, and wait for that send.");
+    return new HazardText(
+            "The failure of a record is only logged, and %s.".formatted(commit),
+            "The record is never read again, so an outage loses every record that fails during it.",
+            "Send the failed record to a dead-letter topic, and wait for that send.")
+        .at(failure);
   }
 
   private static Problem handedOff(ProvenHarm handOver, ConsumerLoop loop, AutoCommit auto) {

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm.Kind;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.rule.Advice;
 import dev.eoslint.analyzer.rule.Mitigation;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Severity;
@@ -60,6 +61,15 @@ public final class ProvenHarms {
    * @param describe gives nothing for a harm that the usual words fit
    */
   public List<Problem> problems(Function<ProvenHarm, Stream<Problem>> describe) {
+    return problems(describe, harm -> Optional.empty());
+  }
+
+  /**
+   * Returns the same, for a rule that also has its own advice for some harms in the usual words.
+   */
+  public List<Problem> problems(
+      Function<ProvenHarm, Stream<Problem>> describe,
+      Function<ProvenHarm, Optional<Advice>> advise) {
     List<Problem> problems = new ArrayList<>(harms.stream().flatMap(describe).distinct().toList());
     problems.addAll(LoopProblems.of(harms, application));
     problems.addAll(ListenerProblems.of(harms, application));
@@ -69,12 +79,15 @@ public final class ProvenHarms {
     weighedBySite.values().stream()
         .map(same -> same.get(0))
         .filter(harm -> !worded.contains(harm.site()))
-        .forEach(
-            harm -> problems.add(advice.fit(HarmTexts.problem(harm), harm).withPath(harm.path())));
+        .map(
+            harm ->
+                HarmTexts.problem(harm, advise.apply(harm).or(() -> advice.of(harm)))
+                    .withPath(harm.path()))
+        .forEach(problems::add);
     RetryAdvice retries = RetryAdvice.of(application);
     return withCauses(
         problems.stream()
-            .map(problem -> forRetries(problem, retries))
+            .map(problem -> afterRemoval(problem.site(), retries).orElse(problem))
             .map(this::withEvidence)
             .toList());
   }
@@ -84,12 +97,11 @@ public final class ProvenHarms {
     return weighedBySite.containsKey(site);
   }
 
-  private Problem forRetries(Problem problem, RetryAdvice advice) {
+  private Optional<Problem> afterRemoval(Site site, RetryAdvice advice) {
     return harms.stream()
-        .filter(harm -> harm.site().equals(problem.site()))
+        .filter(harm -> harm.site().equals(site))
         .findFirst()
-        .map(harm -> advice.fit(problem, harm))
-        .orElse(problem);
+        .flatMap(advice::afterRemoval);
   }
 
   private Problem withEvidence(Problem problem) {

@@ -48,15 +48,20 @@ public final class SendProblems {
             .collect(Collectors.groupingBy(ProvenHarm::site, TreeMap::new, Collectors.toList()));
     List<Problem> problems = new ArrayList<>();
     for (List<ProvenHarm> same : bySend.values()) {
+      List<Site> handlers =
+          same.stream()
+              .flatMap(harm -> harm.context(HarmContext.Send.class).stream())
+              .flatMap(send -> send.handlers().stream())
+              .toList();
       same.stream()
           .flatMap(
               harm ->
                   harm
                       .context(HarmContext.Send.class)
-                      .map(send -> unconfirmed(harm, send).withCause(causeOf(send, same)))
+                      .map(send -> unconfirmed(harm, send, handlers).withCause(causeOf(send, same)))
                       .stream())
           .findFirst()
-          .ifPresent(problem -> problems.add(withHandlers(problem, same)));
+          .ifPresent(problems::add);
     }
     return problems;
   }
@@ -68,36 +73,33 @@ public final class SendProblems {
     return new Cause(same.get(0).site().file(), send.row(), sideWork);
   }
 
-  /** Waiting alone is no cure where a handler would end the failure. */
-  private static Problem withHandlers(Problem problem, List<ProvenHarm> same) {
-    List<Site> handlers =
-        same.stream()
-            .flatMap(harm -> harm.context(HarmContext.Send.class).stream())
-            .flatMap(send -> send.handlers().stream())
-            .toList();
-    Problem named = handlers.isEmpty() ? problem : problem.withFix(problem.fix() + RETHROW);
-    for (Site handler : handlers) {
-      named = named.withRelated(handler, "swallows the failure of the send");
-    }
-    return named;
-  }
-
-  private static Problem unconfirmed(ProvenHarm harm, HarmContext.Send send) {
+  /**
+   * Returns the problem of a send that nothing waits for.
+   *
+   * @param handlers the catch blocks that would end its failure, so that waiting alone is no cure
+   */
+  private static Problem unconfirmed(ProvenHarm harm, HarmContext.Send send, List<Site> handlers) {
     String settled =
         send.row() ? "its row is updated or deleted" : "the listener's offset is committed";
-    Problem problem =
+    HazardText usual =
         new HazardText(
-                Explanation.SEND + " is not confirmed before " + settled + ".",
-                "If the broker rejects the record or the process stops, nothing sends it again.",
-                send.row()
-                    ? "Wait for the result of the send, and update or delete the row only if it has succeeded."
-                    : "Wait for the result of the send, and let its failure fail the record.")
-            .at(harm, send.topic())
-            .withPath(harm.path());
-    return send.settlement().equals(harm.site())
-        ? problem
-        : problem.withRelated(
-            send.settlement(), send.row() ? "updates or deletes the row" : "the listener");
+            Explanation.SEND + " is not confirmed before " + settled + ".",
+            "If the broker rejects the record or the process stops, nothing sends it again.",
+            send.row()
+                ? "Wait for the result of the send, and update or delete the row only if it has succeeded."
+                : "Wait for the result of the send, and let its failure fail the record.");
+    Explanation words = harm.explanation();
+    String fix = words.fix().orElse(usual.fix()) + (handlers.isEmpty() ? "" : RETHROW);
+    Problem problem =
+        usual
+            .at(harm.site(), words.withFix(fix), send.topic())
+            .withPath(harm.path())
+            .withRelated(
+                send.settlement(), send.row() ? "updates or deletes the row" : "the listener");
+    for (Site handler : handlers) {
+      problem = problem.withRelated(handler, "swallows the failure of the send");
+    }
+    return problem;
   }
 
   /** Returns the sends at these places whose result looks like a delivery, but is none. */
@@ -154,9 +156,7 @@ public final class SendProblems {
         .filter(send -> List.of(reasons).contains(send.reason()))
         .map(
             send ->
-                (isOfOtherProducer(send)
-                        ? clusters.ofSend(stray(send), send.boundary())
-                        : stray(send))
+                stray(send, isOfOtherProducer(send) ? clusters.wordsFor(send) : send.explanation())
                     .withSeverity(isTelemetry(send.topic()) ? Severity.INFO : Severity.WARNING)
                     .withPath(send.path()));
   }
@@ -166,7 +166,7 @@ public final class SendProblems {
         && send.reason() != StraySend.Reason.AFTER_COMPLETION;
   }
 
-  private static Problem stray(StraySend send) {
+  private static Problem stray(StraySend send, Explanation words) {
     String survives = "The record survives a rollback and is published again on each retry.";
     return switch (send.reason()) {
       case PLAIN_PRODUCER ->
@@ -175,7 +175,7 @@ public final class SendProblems {
                       + " uses a non-transactional producer inside a Kafka transaction.",
                   survives,
                   "Send with the producer of the transaction.")
-              .at(send, send.topic())
+              .at(send.site(), words, send.topic())
               .withRelated(send.boundary(), "opens the transaction");
       case NESTED_TRANSACTION ->
           new HazardText(
@@ -183,14 +183,14 @@ public final class SendProblems {
                       + " commits in a second transaction, apart from the enclosing one.",
                   survives,
                   "Send in the enclosing transaction.")
-              .at(send, send.topic())
+              .at(send.site(), words, send.topic())
               .withRelated(send.boundary(), "opens the enclosing transaction");
       case OTHER_FACTORY ->
           new HazardText(
                   Explanation.SEND + " and its transaction use different producer factories.",
                   "The send does not take part in the transaction.",
                   "Use one producer factory for both.")
-              .at(send, send.topic())
+              .at(send.site(), words, send.topic())
               .withRelated(send.boundary(), "opens a transaction on the other factory");
       case OTHER_THREAD ->
           new HazardText(
@@ -198,14 +198,14 @@ public final class SendProblems {
                       + " uses a transactional producer on a thread without a transaction.",
                   "A transaction is bound to its thread, so the send does not take part in it.",
                   "Send on the thread of the transaction.")
-              .at(send, send.topic())
+              .at(send.site(), words, send.topic())
               .withRelated(send.boundary(), "starts the task");
       case AFTER_COMPLETION ->
           new HazardText(
                   Explanation.SEND + " begins a Kafka transaction that is never committed.",
                   "It waits for the commit of a database transaction that has already completed.",
                   "Send in a transaction of its own. A record that must survive a crash needs an outbox table instead.")
-              .at(send, send.topic())
+              .at(send.site(), words, send.topic())
               .withRelated(send.boundary(), "runs after the transaction");
     };
   }

@@ -75,14 +75,14 @@ public final class ConsumerCommitInTransactionalLoop implements Rule {
                     || !clusters.commitInOrder(fault.other()))
         .map(
             fault ->
-                clusters.ofOffsets(
-                    Problem.at(fault.site(), message)
-                        .withWhy(why)
-                        .withFix(
-                            "Remove this commit, and commit offsets only with"
-                                + " sendOffsetsToTransaction(offsets, consumer.groupMetadata()).")
-                        .withRelated(fault.other(), "the transaction")
-                        .withPath(fault.path()),
-                    fault.other()));
+                clusters
+                    .ofOffsets(
+                        fault.other(),
+                        "Remove this commit, and commit offsets only with"
+                            + " sendOffsetsToTransaction(offsets, consumer.groupMetadata()).")
+                    .addTo(Problem.at(fault.site(), message))
+                    .withWhy(why)
+                    .withRelated(fault.other(), "the transaction")
+                    .withPath(fault.path()));
   }
 }

@@ -1,11 +1,16 @@
 package dev.eoslint.rules.offsets;
 
 import dev.eoslint.analyzer.model.Action;
+import dev.eoslint.analyzer.model.Cure;
+import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Pipeline;
+import dev.eoslint.analyzer.model.Precondition;
+import dev.eoslint.analyzer.model.Precondition.Need;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.model.UnmanagedContainer;
+import dev.eoslint.analyzer.rule.Advice;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.hazard.SendHelpers;
@@ -13,6 +18,8 @@ import dev.eoslint.rules.setting.TwoClusters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Listeners that open a transaction of their own, in a container that commits the offsets without
@@ -34,9 +41,11 @@ final class ContainerOffsets {
         boolean inOrder = spans && transaction.offsetCommits().isEmpty();
         if (!inOrder
             && transaction.offsetCommits().stream().allMatch(ContainerOffsets::isByConsumer)) {
+          Advice advice = advice(transaction, container, pipeline, application);
           problems(transaction, container, pipeline).stream()
+              .map(advice::addTo)
               .map(problem -> SendHelpers.weigh(problem, transaction, application))
-              .forEach(problem -> problems.add(spans ? TwoClusters.ofOffsets(problem) : problem));
+              .forEach(problems::add);
         }
       }
     }
@@ -51,7 +60,7 @@ final class ContainerOffsets {
       TransactionScope transaction, UnmanagedContainer container, Pipeline pipeline) {
     List<Problem> acknowledged =
         transaction.offsetCommits().stream()
-            .map(commit -> acknowledged(commit, transaction, container))
+            .map(commit -> acknowledged(commit, transaction))
             .toList();
     List<Problem> problems =
         acknowledged.isEmpty() ? List.of(unnoticed(transaction, container)) : acknowledged;
@@ -66,14 +75,12 @@ final class ContainerOffsets {
         .orElse(complete);
   }
 
-  private static Problem acknowledged(
-      Action.OffsetCommit commit, TransactionScope transaction, UnmanagedContainer container) {
+  private static Problem acknowledged(Action.OffsetCommit commit, TransactionScope transaction) {
     return Problem.at(
             commit.site(), "acknowledge() commits the offset outside the Kafka transaction.")
         .withWhy(
             "The container has no Kafka transaction manager, so after an abort or a crash"
                 + " the record is skipped or its output is duplicated.")
-        .withFix(fix(transaction, container))
         .withRelated(transaction.begin(), transaction.kind().phrase())
         .withPath(commit.path());
   }
@@ -109,16 +116,51 @@ final class ContainerOffsets {
         .withWhy(
             "A crash between the transaction commit and the offset commit publishes the"
                 + " output twice.")
-        .withFix(fix(transaction, container))
         .withSeverity(Severity.WARNING)
         .withRelated(transaction.begin(), transaction.kind().phrase());
   }
 
-  /** {@code executeInTransaction} never joins the container's transaction. */
-  private static String fix(TransactionScope transaction, UnmanagedContainer container) {
-    return container.fix()
-        + (transaction.kind() == TransactionScope.Kind.EXECUTE_IN_TRANSACTION
-            ? ", and replace executeInTransaction() with plain send() calls."
-            : ".");
+  /**
+   * Returns the advice that gives the container a manager, and has the listener's own transaction
+   * give way to that of the container.
+   */
+  private static Advice advice(
+      TransactionScope transaction,
+      UnmanagedContainer container,
+      Pipeline pipeline,
+      KafkaApplication application) {
+    Need oneCluster = Precondition.ONE_CLUSTER.holdsIf(!TwoClusters.spans(pipeline, transaction));
+    return Advice.choose(
+        List.of(
+            Cure.inWords(
+                container.fix() + toJoin(transaction, pipeline, application), List.of(oneCluster))),
+        TwoClusters.OFFSETS);
+  }
+
+  /** Returns what else must change for the sends to join the container's transaction. */
+  private static String toJoin(
+      TransactionScope transaction, Pipeline pipeline, KafkaApplication application) {
+    Set<Site> sends =
+        transaction.sends().stream().map(Action.Send::site).collect(Collectors.toSet());
+    if (transaction.kind() != TransactionScope.Kind.EXECUTE_IN_TRANSACTION) {
+      return isAlwaysNew(transaction, application) ? ", and remove REQUIRES_NEW." : ".";
+    }
+    boolean shared =
+        application.flows().stream()
+            .filter(flow -> !flow.entry().equals(pipeline.entry()))
+            .flatMap(flow -> flow.outputs().stream())
+            .anyMatch(output -> sends.contains(output.site()));
+    return shared
+        ? ", and use executeInTransaction() only if inTransaction() is false."
+        : ", and replace executeInTransaction() with plain send() calls.";
+  }
+
+  /** Returns whether the annotation that begins a transaction would not join an open one. */
+  private static boolean isAlwaysNew(TransactionScope transaction, KafkaApplication application) {
+    return application.flows().stream()
+        .flatMap(flow -> flow.grounds().gaps().stream())
+        .anyMatch(
+            gap ->
+                gap.doubt() == Grounds.Doubt.DUPLICATE && gap.site().equals(transaction.begin()));
   }
 }

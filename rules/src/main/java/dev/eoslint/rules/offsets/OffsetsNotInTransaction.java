@@ -43,6 +43,10 @@ import java.util.List;
 @Needs(FlowTrait.TRANSACTION)
 public final class OffsetsNotInTransaction implements Rule {
 
+  private static final String SEND_OFFSETS =
+      "Call producer.sendOffsetsToTransaction(offsets, consumer.groupMetadata())"
+          + " before commitTransaction(), and commit offsets nowhere else.";
+
   @Override
   public List<Problem> judge(KafkaApplication application) {
     List<Problem> problems = new ArrayList<>(ofTransactionsWithoutOffsets(application));
@@ -63,7 +67,9 @@ public final class OffsetsNotInTransaction implements Rule {
           .filter(transaction -> !clusters.commitInOrder(transaction.begin()))
           .map(
               transaction ->
-                  clusters.ofOffsets(problem(pipeline, transaction), transaction.begin()))
+                  clusters
+                      .ofOffsets(transaction.begin(), SEND_OFFSETS)
+                      .addTo(problem(pipeline, transaction)))
           .ifPresent(problems::add);
       problems.addAll(ContainerOffsets.problems(pipeline, application));
     }
@@ -116,9 +122,6 @@ public final class OffsetsNotInTransaction implements Rule {
         .withWhy(
             "Output and offsets are not committed atomically, so a restart duplicates or"
                 + " skips records.")
-        .withFix(
-            "Call producer.sendOffsetsToTransaction(offsets, consumer.groupMetadata())"
-                + " before commitTransaction(), and commit offsets nowhere else.")
         .withRelated(pipeline.entry(), "polls the records");
   }
 }

@@ -161,14 +161,13 @@ public final class AutoCommitInTransactionalLoop implements Rule {
     AutoCommit auto = autoCommit(setting);
     Problem problem =
         problem(setting)
-            .withFix(fix(auto, transaction))
             .withRelated(pipeline.consumer().creation(), "the consumer")
             .withRelated(transaction.begin(), transaction.kind().phrase());
     // Offsets in a transaction on another cluster do not move the consumer's group.
     if (!auto.consumer().framework().takesCheckpoints()
         && pipeline.unmanaged().isEmpty()
         && TwoClusters.spans(pipeline, transaction)) {
-      return TwoClusters.ofOffsets(problem);
+      return problem.withFix(TwoClusters.OFFSETS);
     }
     Optional<Site> mode = AutoCommit.modeWithoutCommit(pipeline.consumer(), application);
     if (mode.isPresent()) {
@@ -187,6 +186,8 @@ public final class AutoCommitInTransactionalLoop implements Rule {
                   fix(auto, transaction).replaceFirst("\\.?$", ".")
                       + " Leave it on for the other loop, which has no commit but auto-commit.")
               .withRelated(other.get(), "polls with the same settings and commits nothing itself");
+    } else {
+      problem = problem.withFix(fix(auto, transaction));
     }
     return AutoCommit.isCommittedOtherwise(pipeline) && !auto.isByFramework()
         ? problem.withIntent(setting.forReader(turnOff(setting), pipeline))

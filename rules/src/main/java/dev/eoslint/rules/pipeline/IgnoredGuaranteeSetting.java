@@ -17,6 +17,7 @@ import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.hazard.HazardText;
 import dev.eoslint.rules.setting.Keys;
 import dev.eoslint.rules.setting.SettingFix;
+import dev.eoslint.rules.setting.SettingRemoval;
 import dev.eoslint.rules.setting.Stated;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -136,14 +137,7 @@ public final class IgnoredGuaranteeSetting implements Rule {
       return Optional.of(
           problem(ignored, client, "the producer is not transactional")
               .withFix(
-                  ignored
-                      .remedy()
-                      .orElseGet(
-                          () ->
-                              "Remove it, or %s and send only inside transactions. Consumers then need isolation.level=read_committed."
-                                  .formatted(
-                                      SettingFix.set(client, config, key, "<service>-<instance>-")
-                                          .clause()))));
+                  ignored.remedy().orElseGet(() -> ofId(ignored, client, config, application))));
     }
     if (!(application.effective(client, config, key) instanceof Effective.DefaultApplies actual)) {
       return Optional.empty();
@@ -156,6 +150,17 @@ public final class IgnoredGuaranteeSetting implements Rule {
                 problem(ignored, client, "the client uses " + actual.value())
                     .withFix(SettingFix.set(client, config, key, wanted).text())
                     .withSeverity(TUNING.contains(key) ? Severity.INFO : Severity.WARNING));
+  }
+
+  private static String ofId(
+      IgnoredSetting ignored, Client client, ClientConfig config, KafkaApplication application) {
+    return "%s %s and send only inside transactions. Consumers then need isolation.level=read_committed."
+        .formatted(
+            new SettingRemoval(ignored.setting(), application).isNeeded()
+                ? "For transactions,"
+                : "Remove it, or",
+            SettingFix.set(client, config, Keys.TRANSACTIONAL_ID, "<service>-<instance>-")
+                .clause());
   }
 
   private static boolean matters(String key, String wanted, String actual) {

@@ -20,6 +20,7 @@ import dev.eoslint.rules.setting.Clusters;
 import dev.eoslint.rules.setting.ExactlyOnce;
 import dev.eoslint.rules.setting.Keys;
 import dev.eoslint.rules.setting.Profiles;
+import dev.eoslint.rules.setting.SettingRemoval;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -158,14 +159,15 @@ public final class PipelineSpansClusters implements Rule {
       if (main.isPresent() && ExactlyOnce.in(config, streams, application).isPresent()) {
         Clusters.servers(streams, config)
             .flatMap(servers -> pair(main.get(), servers))
-            .map(pair -> problem(pair, config, streams))
+            .map(pair -> problem(pair, config, streams, application))
             .ifPresent(problems::add);
       }
     }
     return problems;
   }
 
-  private static Problem problem(Pair pair, ClientConfig config, StreamsApplication streams) {
+  private static Problem problem(
+      Pair pair, ClientConfig config, StreamsApplication streams, KafkaApplication application) {
     return pair.weighed(
         Problem.at(
                 pair.consumer().site(),
@@ -176,8 +178,8 @@ public final class PipelineSpansClusters implements Rule {
                         display(pair.producer())))
             .withWhy(WHY)
             .withFix(
-                "Mirror the input topics to the producer's cluster, then remove %s."
-                    .formatted(pair.consumer().spelling()))
+                "Mirror the input topics to the producer's cluster, then %s."
+                    .formatted(new SettingRemoval(pair.consumer(), application).clause()))
             .withRelated(pair.producer().site(), "the producer's cluster")
             .withRelated(streams.creation(), "the Kafka Streams application"));
   }

@@ -12,6 +12,7 @@ import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.setting.Keys;
+import dev.eoslint.rules.setting.SettingRemoval;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +44,9 @@ public final class ShareConsumerInTransaction implements Rule {
         .forEach(problems::add);
     for (ShareConsumer consumer : application.consuming().shareConsumers()) {
       for (String key : REJECTED) {
-        set(key, consumer).map(setting -> rejected(setting, consumer)).ifPresent(problems::add);
+        set(key, consumer)
+            .map(setting -> rejected(setting, consumer, application))
+            .ifPresent(problems::add);
       }
     }
     return problems;
@@ -72,15 +75,17 @@ public final class ShareConsumerInTransaction implements Rule {
     return SettingResolver.certain(consumer.config(), key);
   }
 
-  private static Problem rejected(Setting setting, ShareConsumer consumer) {
+  private static Problem rejected(
+      Setting setting, ShareConsumer consumer, KafkaApplication application) {
+    String removal = new SettingRemoval(setting, application).text();
     return Problem.at(
             setting.site(), "%s is not allowed on a share consumer.".formatted(setting.spelling()))
         .withWhy("The KafkaShareConsumer constructor throws ConfigException.")
         .withFix(
             setting.key().equals(Keys.AUTO_COMMIT)
-                ? "Remove %s.".formatted(setting.spelling())
-                : "Remove %s and set the group configuration share.%s instead."
-                    .formatted(setting.spelling(), setting.key()))
+                ? removal + "."
+                : "%s and set the group configuration share.%s instead."
+                    .formatted(removal, setting.key()))
         .withRelated(consumer.creation(), "the share consumer");
   }
 }

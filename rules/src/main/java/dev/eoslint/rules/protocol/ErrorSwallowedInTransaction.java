@@ -14,6 +14,7 @@ import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.hazard.ProvenHarms;
+import dev.eoslint.rules.hazard.RetryAdvice;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -48,19 +49,27 @@ public final class ErrorSwallowedInTransaction implements Rule {
           "java.util.concurrent.TimeoutException",
           "java.lang.InterruptedException");
 
+  private static final String RETHROW =
+      "Rethrow so that the transaction is aborted, and then retry its input.";
+
   @Override
   public List<Problem> judge(KafkaApplication application) {
     ProvenHarms harms = new ProvenHarms(application, ProvenHarm.Kind.SWALLOWED_IN_TRANSACTION);
+    RetryAdvice retries = RetryAdvice.of(application);
     List<Problem> problems =
         new ArrayList<>(
-            harms.problems(harm -> ofProducerCalls(application, harm.site()::equals).stream()));
+            harms.problems(
+                harm ->
+                    ofProducerCalls(
+                        application, harm.site()::equals, retries.inLoop(harm).orElse(RETHROW))
+                        .stream()));
     // A transaction without consumed input has no harm, but its output is incomplete all the same.
-    problems.addAll(ofProducerCalls(application, handler -> !harms.isAt(handler)));
+    problems.addAll(ofProducerCalls(application, handler -> !harms.isAt(handler), RETHROW));
     return problems;
   }
 
   private static List<Problem> ofProducerCalls(
-      KafkaApplication application, Predicate<Site> handlers) {
+      KafkaApplication application, Predicate<Site> handlers, String fix) {
     List<Problem> problems = new ArrayList<>();
     for (ProducerCall call : application.protocol().calls(ProducerCall.Kind.COMMIT)) {
       for (ProducerState.InTransaction open : call.before(ProducerState.InTransaction.class)) {
@@ -72,7 +81,7 @@ public final class ErrorSwallowedInTransaction implements Rule {
             .flatMap(caught -> skipped(open, caught, application))
             .map(
                 skipped ->
-                    problem(call, skipped, open.caught().orElseThrow())
+                    problem(call, skipped, open.caught().orElseThrow(), fix)
                         .withProof(call.proofOf(open)))
             .ifPresent(problems::add);
       }
@@ -122,13 +131,14 @@ public final class ErrorSwallowedInTransaction implements Rule {
         || call.path().stream().anyMatch(step -> block.contains(step.site()));
   }
 
-  private static Problem problem(ProducerCall commit, Site failed, ProducerState.Caught caught) {
+  private static Problem problem(
+      ProducerCall commit, Site failed, ProducerState.Caught caught, String fix) {
     return Problem.at(
             caught.handler(),
             "%s is swallowed and the transaction is still committed."
                 .formatted(caught.simpleName()))
         .withWhy("The failed record is missing from the committed output.")
-        .withFix("Rethrow so that the transaction is aborted, and then retry its input.")
+        .withFix(fix)
         .withRelated(failed, "the skipped call")
         .withRelated(commit.site(), "the commit");
   }

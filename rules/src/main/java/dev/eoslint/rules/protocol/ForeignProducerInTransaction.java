@@ -42,7 +42,14 @@ public final class ForeignProducerInTransaction implements Rule {
       scope.foreignSends().stream()
           .filter(send -> !isObservation(send))
           .filter(send -> !tellsOfAbort(send, scope))
-          .map(send -> clusters.ofSend(problem(send, scope), scope.begin()))
+          .map(
+              send ->
+                  clusters
+                      .ofSend(
+                          send.site(),
+                          scope.begin(),
+                          "Send the record with the producer that owns the transaction.")
+                      .addTo(problem(send, scope)))
           .forEach(problems::add);
     }
     SendProblems.stray(
@@ -81,7 +88,6 @@ public final class ForeignProducerInTransaction implements Rule {
             "A non-transactional producer sends%s inside another producer's transaction."
                 .formatted(send.topic().text().map(" to '%s'"::formatted).orElse("")))
         .withWhy("The record stays visible if the transaction aborts, and is duplicated on retry.")
-        .withFix("Send the record with the producer that owns the transaction.")
         .withRelated(scope.begin(), scope.kind().phrase())
         .withPath(send.path());
   }

@@ -2,16 +2,20 @@ package dev.eoslint.rules.setting;
 
 import dev.eoslint.analyzer.model.Client;
 import dev.eoslint.analyzer.model.ClientConfig;
+import dev.eoslint.analyzer.model.Cure;
+import dev.eoslint.analyzer.model.DeliveryHazard.StraySend;
+import dev.eoslint.analyzer.model.Explanation;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Pipeline;
 import dev.eoslint.analyzer.model.PollingFault;
+import dev.eoslint.analyzer.model.Precondition;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.model.Value;
-import dev.eoslint.analyzer.rule.Problem;
+import dev.eoslint.analyzer.rule.Advice;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -26,7 +30,8 @@ import java.util.stream.Stream;
  */
 public final class TwoClusters {
 
-  private static final String OFFSETS =
+  /** The advice for offsets that their transaction cannot hold. */
+  public static final String OFFSETS =
       "The consumer and the producer use different clusters, and no transaction spans both. Commit"
           + " the offsets through the consumer only after the transaction has committed, with"
           + " auto-commit off, and deduplicate downstream.";
@@ -78,11 +83,9 @@ public final class TwoClusters {
     return transaction.producer().filter(it -> areApart(pipeline.consumer(), it)).isPresent();
   }
 
-  /**
-   * Returns {@code problem} without advice to send offsets, if its transaction cannot hold them.
-   */
-  public Problem ofOffsets(Problem problem, Site transaction) {
-    return transactions.contains(transaction) ? ofOffsets(problem) : problem;
+  /** Returns the {@code usual} advice to send offsets, unless this transaction cannot hold them. */
+  public Advice ofOffsets(Site transaction, String usual) {
+    return choose(usual, transactions.contains(transaction), OFFSETS);
   }
 
   /**
@@ -93,24 +96,33 @@ public final class TwoClusters {
     return transactions.contains(transaction) && committedFirst.getOrDefault(transaction, false);
   }
 
-  /** Returns {@code problem} with advice that needs no offsets in the transaction. */
-  public static Problem ofOffsets(Problem problem) {
-    return problem.withFix(OFFSETS);
-  }
-
-  /** Returns the problem of a send without advice to join a transaction, if it cannot. */
-  public Problem ofSend(Problem problem) {
-    return sends.contains(problem.site()) ? problem.withFix(SEND) : problem;
+  /** Returns the {@code usual} advice to join the input's transaction, unless this send cannot. */
+  public Advice ofSend(Site send, String usual) {
+    return choose(usual, sends.contains(send), SEND);
   }
 
   /** Returns the same for a send that misses the transaction which begins at {@code begin}. */
-  public Problem ofSend(Problem problem, Site begin) {
-    Producer sender = producerBySend.get(problem.site());
+  public Advice ofSend(Site send, Site begin, String usual) {
+    return choose(usual, isApart(send, begin), SEND);
+  }
+
+  /** Returns the framework's words for a send, without a fix that two clusters rule out. */
+  public Explanation wordsFor(StraySend send) {
+    Explanation words = send.explanation();
+    return isApart(send.site(), send.boundary()) ? words.withFix(SEND) : words;
+  }
+
+  private static Advice choose(String usual, boolean apart, String otherwise) {
+    return Advice.choose(
+        List.of(Cure.inWords(usual, List.of(Precondition.ONE_CLUSTER.holdsIf(!apart)))), otherwise);
+  }
+
+  private boolean isApart(Site send, Site begin) {
+    Producer sender = producerBySend.get(send);
     Producer transactional = producerByBegin.get(begin);
-    if (sender == null || transactional == null) {
-      return ofSend(problem);
-    }
-    return areApart(sender, transactional) ? problem.withFix(SEND) : problem;
+    return sender == null || transactional == null
+        ? sends.contains(send)
+        : areApart(sender, transactional);
   }
 
   private static boolean areApart(Client one, Client other) {

@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.setting.Keys;
+import dev.eoslint.rules.setting.SettingRemoval;
 import java.util.List;
 
 /**
@@ -53,6 +54,6 @@ public final class StreamsEosIsolationBypassed implements Rule {
             .withWhy(
                 "Kafka Streams does not override this prefix, so the application commits"
                     + " results for aborted records.")
-            .withFix("Remove %s.".formatted(setting.spelling())));
+            .withFix(new SettingRemoval(setting, configured.whole()).text() + "."));
   }
 }

@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.setting.Keys;
+import dev.eoslint.rules.setting.SettingRemoval;
 import dev.eoslint.rules.setting.StreamsClient;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,7 +88,7 @@ public final class StreamsEosProducerWeakened implements Rule {
                 setting.site(),
                 "%s, but with exactly-once it %s.".formatted(configured.phrase(setting), demand))
             .withWhy("The application fails at startup with ConfigException.")
-            .withFix(fix(setting)));
+            .withFix(fix(setting, configured)));
   }
 
   private static Problem impatient(Setting setting, Streams.Configured configured) {
@@ -98,15 +99,16 @@ public final class StreamsEosProducerWeakened implements Rule {
                     "%s, while exactly-once defaults to no limit."
                         .formatted(configured.phrase(setting)))
                 .withWhy("A brief broker outage fails the task instead of being retried.")
-                .withFix(fix(setting)))
+                .withFix(fix(setting, configured)))
         .withSeverity(Severity.WARNING)
         .withConfidence(Confidence.MEDIUM);
   }
 
-  private static String fix(Setting setting) {
+  private static String fix(Setting setting, Streams.Configured configured) {
     return StreamsClient.isShared(setting)
         ? "Move %s to the configuration of the producers that need it."
             .formatted(setting.spelling())
-        : "Remove %s to use the Kafka Streams default.".formatted(setting.spelling());
+        : new SettingRemoval(setting, configured.whole()).text()
+            + " to use the Kafka Streams default.";
   }
 }

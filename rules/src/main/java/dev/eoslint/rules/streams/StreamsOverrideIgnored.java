@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.setting.Keys;
+import dev.eoslint.rules.setting.SettingRemoval;
 import dev.eoslint.rules.setting.StreamsClient;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,6 +69,6 @@ public final class StreamsOverrideIgnored implements Rule {
     return configured.explained(
         Problem.at(setting.site(), "%s, which has no effect.".formatted(configured.phrase(setting)))
             .withWhy("Kafka Streams always sets it to %s.".formatted(forced))
-            .withFix("Remove %s.".formatted(setting.spelling())));
+            .withFix(new SettingRemoval(setting, configured.whole()).text() + "."));
   }
 }

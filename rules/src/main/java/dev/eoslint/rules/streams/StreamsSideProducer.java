@@ -32,6 +32,9 @@ import java.util.Optional;
 @Needs
 public final class StreamsSideProducer implements Rule {
 
+  private static final String FIX =
+      "Write the record through the topology, with to() or context.forward() to a sink.";
+
   @Override
   public List<Problem> judge(KafkaApplication application) {
     List<Problem> problems = new ArrayList<>();
@@ -39,7 +42,7 @@ public final class StreamsSideProducer implements Rule {
     for (TopologyStep step : application.streams().steps()) {
       Optional<Setting> exactlyOnce = Streams.exactlyOnceIn(step.module(), application);
       step.sends().stream()
-          .map(send -> clusters.ofSend(problem(send, step, exactlyOnce)))
+          .map(send -> clusters.ofSend(send.site(), FIX).addTo(problem(send, step, exactlyOnce)))
           .forEach(problems::add);
     }
     return problems;
@@ -57,8 +60,6 @@ public final class StreamsSideProducer implements Rule {
                 send.site(),
                 "%s() sends%s with a separate producer.".formatted(step.operator(), to(send)))
             .withWhy(consequence)
-            .withFix(
-                "Write the record through the topology, with to() or context.forward() to a sink.")
             .withRelated(step.entry(), "the topology step")
             .withPath(send.path())
             .withSeverity(

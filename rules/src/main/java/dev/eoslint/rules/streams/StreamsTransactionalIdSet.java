@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.setting.Keys;
+import dev.eoslint.rules.setting.SettingRemoval;
 import dev.eoslint.rules.setting.StreamsClient;
 import java.util.List;
 import java.util.Optional;
@@ -48,6 +49,7 @@ public final class StreamsTransactionalIdSet implements Rule {
   }
 
   private static Optional<Problem> problem(Setting id, Streams.Configured configured) {
+    String removal = new SettingRemoval(id, configured.whole()).text();
     if (configured.exactlyOnce().isPresent()) {
       return Optional.of(
           configured
@@ -58,7 +60,7 @@ public final class StreamsTransactionalIdSet implements Rule {
                       .withWhy(
                           "With exactly-once, Kafka Streams derives its transactional ids from"
                               + " application.id.")
-                      .withFix("Remove %s.".formatted(id.spelling())))
+                      .withFix(removal + "."))
               .withSeverity(Severity.INFO));
     } else if (configured.atLeastOnce()) {
       return Optional.of(
@@ -71,9 +73,9 @@ public final class StreamsTransactionalIdSet implements Rule {
                       "Kafka Streams never initializes transactions in this mode, so the first send"
                           + " throws IllegalStateException.")
                   .withFix(
-                      "Remove %s. For transactions, %s."
+                      "%s. For transactions, %s."
                           .formatted(
-                              id.spelling(),
+                              removal,
                               configured
                                   .set(Keys.PROCESSING_GUARANTEE, "exactly_once_v2")
                                   .clause()))));

@@ -11,6 +11,7 @@ import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.setting.ConfiguredClient;
 import dev.eoslint.rules.setting.Keys;
 import dev.eoslint.rules.setting.SettingFix;
+import dev.eoslint.rules.setting.SettingRemoval;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -121,7 +122,8 @@ public final class TransactionTimeoutOutOfRange implements Rule {
           .text(" or less, and keep every transaction well within that time.");
     }
     return timeout.kind() == TransactionTimeout.Kind.NOT_POSITIVE
-        ? "Remove %s to use the default.".formatted(setting.spelling())
+        ? new SettingRemoval(setting, timeout.producer().application()).text()
+            + " to use the default."
         : SettingFix.change(setting, timeout.limit())
             .text(" or less, and keep every transaction well within that time.");
   }

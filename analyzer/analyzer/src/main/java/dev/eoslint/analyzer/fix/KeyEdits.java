@@ -23,12 +23,22 @@ record KeyEdits(ParsedFiles files, Bystanders bystanders) {
 
   private Optional<Patch> inFile(ConfigText file, Setting setting, String key) {
     return file.entryAt(SettingSites.entry(setting))
+        .filter(entry -> !isReadByName(entry))
         .flatMap(
             entry ->
                 replaceIn(file.text(), entry.keySite(), setting.key(), key)
                     .or(() -> replaceLastName(file.text(), entry, setting.key(), key))
                     .map(edit -> file.patch(entry, edit))
                     .map(patch -> patch.withRisk(bystanders.readingAt(entry.site()))));
+  }
+
+  /** Returns whether a placeholder, a lookup or a bound class would miss the old name. */
+  private boolean isReadByName(ConfigEntry entry) {
+    PropertyUses uses = files.propertyUses();
+    String name = entry.key();
+    return uses.placeholders(name, entry.site().file()).findAny().isPresent()
+        || uses.lookups(name).findAny().isPresent()
+        || uses.bindings(name).findAny().isPresent();
   }
 
   /** In YAML the other names of a key can be those of the mappings around it. */

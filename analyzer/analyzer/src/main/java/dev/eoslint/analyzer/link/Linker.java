@@ -29,6 +29,7 @@ import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.GroupCall;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.KafkaVersions;
+import dev.eoslint.analyzer.model.NeededProperty;
 import dev.eoslint.analyzer.model.OffsetRead;
 import dev.eoslint.analyzer.model.Pipeline;
 import dev.eoslint.analyzer.model.PlainConsuming;
@@ -140,7 +141,8 @@ public final class Linker {
             parts.merge(each -> each.evident().senderEffects(), SenderEffect::transaction),
             parts.merge(each -> each.evident().senderCalls(), SenderCall::site),
             parts.merge(each -> each.evident().entityChanges(), EntityChange::site),
-            parts.merge(each -> each.evident().unreadInputs(), UnreadInput::place)));
+            parts.merge(each -> each.evident().unreadInputs(), UnreadInput::place),
+            parts.merge(each -> each.evident().neededProperties(), NeededProperty::site)));
   }
 
   private static ProtocolFaults faults(Parts<ProtocolFaults> parts) {

@@ -37,6 +37,7 @@ import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.GroupCall;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.KafkaVersions;
+import dev.eoslint.analyzer.model.NeededProperty;
 import dev.eoslint.analyzer.model.OffsetRead;
 import dev.eoslint.analyzer.model.Pipeline;
 import dev.eoslint.analyzer.model.PlainConsuming;
@@ -286,7 +287,8 @@ public final class ModelAssembly {
             facts.seen(SenderEffect.class),
             facts.seen(SenderCall.class),
             facts.seen(EntityChange.class),
-            facts.seen(UnreadInput.class)));
+            facts.seen(UnreadInput.class),
+            facts.seen(NeededProperty.class)));
   }
 
   private ProducerCall call(ProducerCallFact seen) {

@@ -13,11 +13,12 @@ public record EvidentFacts(
     List<SenderEffect> senderEffects,
     List<SenderCall> senderCalls,
     List<EntityChange> entityChanges,
-    List<UnreadInput> unreadInputs) {
+    List<UnreadInput> unreadInputs,
+    List<NeededProperty> neededProperties) {
   static final EvidentFacts NONE =
       new EvidentFacts(
           List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(),
-          List.of());
+          List.of(), List.of());
 
   /** Copies the lists. */
   public EvidentFacts {
@@ -30,5 +31,6 @@ public record EvidentFacts(
     senderCalls = List.copyOf(senderCalls);
     entityChanges = List.copyOf(entityChanges);
     unreadInputs = List.copyOf(unreadInputs);
+    neededProperties = List.copyOf(neededProperties);
   }
 }

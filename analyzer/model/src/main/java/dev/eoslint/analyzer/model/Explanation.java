@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.model;
 
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -9,13 +10,13 @@ import java.util.Optional;
  * @param message one sentence on what is wrong, in which {@link #SEND} may stand for the subject
  * @param why the consequence or the cause
  * @param fix the key or call that removes the hazard
- * @param code the fix as Java code
+ * @param cures what to advise instead of {@code fix}, in order, as far as their preconditions allow
  */
 public record Explanation(
     Optional<String> message,
     Optional<String> why,
     Optional<String> fix,
-    @Internal Optional<String> code) {
+    @Internal List<Cure> cures) {
 
   /** Leaves all words to the rule. */
   public static final Explanation NONE =
@@ -24,9 +25,14 @@ public record Explanation(
   /** In a message about a send, stands for a subject such as {@code Send to 'orders'}. */
   public static final String SEND = "{send}";
 
-  /** Creates an explanation without code. */
+  /** Copies the cures. */
+  public Explanation {
+    cures = List.copyOf(cures);
+  }
+
+  /** Creates an explanation without cures. */
   public Explanation(Optional<String> message, Optional<String> why, Optional<String> fix) {
-    this(message, why, fix, Optional.empty());
+    this(message, why, fix, List.of());
   }
 
   /** Returns an explanation that replaces all words of the rule. */
@@ -40,25 +46,27 @@ public record Explanation(
   }
 
   public Explanation withMessage(String text) {
-    return new Explanation(Optional.of(text), why, fix, code);
+    return new Explanation(Optional.of(text), why, fix, cures);
   }
 
   public Explanation withFix(String text) {
     return new Explanation(message, why, Optional.of(text));
   }
 
-  /** Returns this explanation with its fix as Java code. */
+  /**
+   * Returns this explanation with cures, so that its fix is only given if none of them can work.
+   */
   @Internal
-  public Explanation withCode(String java) {
-    return new Explanation(message, why, fix, Optional.of(java));
+  public Explanation offering(List<Cure> offered) {
+    return new Explanation(message, why, fix, offered);
   }
 
   /** Ends the reason, if this explanation gives one, with a sentence on what it rests on. */
   public Explanation assuming(String sentence) {
-    return new Explanation(message, why.map(text -> text + " " + sentence), fix, code);
+    return new Explanation(message, why.map(text -> text + " " + sentence), fix, cures);
   }
 
   public Explanation withWhy(String text) {
-    return new Explanation(message, Optional.of(text), fix, code);
+    return new Explanation(message, Optional.of(text), fix, cures);
   }
 }

@@ -48,6 +48,7 @@ public record FixContext(Optional<EventId> eventId, Optional<Database> database,
    * @param expires whether it saves an object with a time to live
    * @param mappedBySpring whether it calls an interface whose requests Spring's annotations
    *     describe
+   * @param findsByString whether it calls a blocking repository whose ids are strings
    */
   public record Call(
       Effect effect,
@@ -56,5 +57,6 @@ public record FixContext(Optional<EventId> eventId, Optional<Database> database,
       Optional<String> argument,
       boolean inLoop,
       boolean expires,
-      boolean mappedBySpring) {}
+      boolean mappedBySpring,
+      Precondition.Answer findsByString) {}
 }

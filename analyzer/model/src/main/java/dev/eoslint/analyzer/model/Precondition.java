@@ -1,5 +1,9 @@
 package dev.eoslint.analyzer.model;
 
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** What the code around a finding must be like for a {@link Cure} to work. */
 @Internal
 public enum Precondition {
@@ -16,13 +20,45 @@ public enum Precondition {
   WRITES_JOIN_TRANSACTION("the writes join the caller's transaction"),
 
   /** A transaction is bound to its thread, so it does not cover work that is handed to another. */
-  WORK_ON_LISTENER_THREAD("the listener does its work on its own thread");
+  WORK_ON_LISTENER_THREAD("the listener does its work on its own thread"),
+
+  /** An after-rollback processor cannot tell which record of a batch has failed. */
+  SINGLE_RECORDS("the listener gets no batches"),
+
+  /** Only a transactional template can send the offset of a dead letter. */
+  TEMPLATE_ON_CONTAINER_FACTORY("the template is transactional"),
+
+  TEMPLATE_REACHES_BROKERS("the template reaches the brokers"),
+
+  /** A dead letter holds the deserialized key and value. If it fails, its record is retried. */
+  TEMPLATE_SERIALIZES_INPUT("the serializers fit the input"),
+
+  /** Spring Boot does not start with two of them. */
+  NO_CONTAINER_CUSTOMIZER("there is no other ContainerCustomizer"),
+
+  /** The body of a lambda without a result cannot be a conditional expression. */
+  SEND_CAN_BE_CONDITIONAL("a condition can replace the send"),
+
+  /** The id is a string, and a reactive repository answers with a publisher. */
+  REPOSITORY_FINDS_BY_STRING("the repository's ids are strings"),
+
+  /** No transaction spans two clusters. */
+  ONE_CLUSTER("both clients use one cluster");
 
   /** What the analysis knows of a precondition in one place. */
   public enum Answer {
     HOLDS,
     FAILS,
-    UNKNOWN
+    UNKNOWN;
+
+    /** Returns the answer to whether all of several conditions hold. */
+    public static Answer ofAll(Stream<Answer> answers) {
+      Set<Answer> given = answers.collect(Collectors.toSet());
+      if (given.contains(FAILS)) {
+        return FAILS;
+      }
+      return given.contains(UNKNOWN) ? UNKNOWN : HOLDS;
+    }
   }
 
   /** A precondition of one cure, with its answer from the class that knows. */

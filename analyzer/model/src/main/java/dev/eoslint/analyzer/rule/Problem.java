@@ -321,12 +321,6 @@ public record Problem(
     return with(copy -> copy.remedy = new Remedy(Optional.of(code), remedy.cause()));
   }
 
-  /** Returns this problem without code, for a fix that replaces the one that the code shows. */
-  @Internal
-  public Problem withoutSnippet() {
-    return with(copy -> copy.remedy = new Remedy(Optional.empty(), remedy.cause()));
-  }
-
   /**
    * Returns this problem with the cause under which it is printed. Unlike {@link #withCause}, it
    * stays a finding of its own.

@@ -72,7 +72,7 @@ record UnfollowedIds(
                 Items.IDS.notChecked(
                     site,
                     "This transactional id is constant, and no transaction is seen to use it.",
-                    "Add a part that is unique to each instance, or remove it if nothing uses it."));
+                    "Add a part that is unique to each instance. If nothing uses it, remove it together with any code that reads it, such as a @Value."));
   }
 
   private Stream<CheckedItem> ofPrefixesForListeners(List<Site> unreachedSends) {

@@ -12,7 +12,9 @@ import dev.eoslint.analyzer.dialect.spring.bean.SelfStartingBeans;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.dialect.spring.boot.IgnoredProperties;
+import dev.eoslint.analyzer.dialect.spring.boot.NeededProperties;
 import dev.eoslint.analyzer.dialect.spring.delivery.BoundFactories;
+import dev.eoslint.analyzer.dialect.spring.delivery.DeadLetterTemplates;
 import dev.eoslint.analyzer.dialect.spring.delivery.Deliveries;
 import dev.eoslint.analyzer.dialect.spring.factory.AutoConfiguration;
 import dev.eoslint.analyzer.dialect.spring.factory.Coexistence;
@@ -20,6 +22,7 @@ import dev.eoslint.analyzer.dialect.spring.factory.ConfiguredClients;
 import dev.eoslint.analyzer.dialect.spring.factory.KafkaStarter;
 import dev.eoslint.analyzer.dialect.spring.factory.PrefixSemantics;
 import dev.eoslint.analyzer.dialect.spring.factory.ProducerFactories;
+import dev.eoslint.analyzer.dialect.spring.factory.Serializers;
 import dev.eoslint.analyzer.dialect.spring.factory.StreamsConfigurers;
 import dev.eoslint.analyzer.dialect.spring.factory.TransactionRequirements;
 import dev.eoslint.analyzer.dialect.spring.listener.ContainersInCode;
@@ -46,6 +49,7 @@ final class SpringApplication implements DialectSession {
   private final EventSemantics events;
   private final ProducerFactories producers;
   private final AutoConfiguration boot;
+  private final Serializers serializers;
   private final Deliveries deliveries;
   private final ListenerCalls calls;
   private final SpringListeners listeners;
@@ -61,7 +65,13 @@ final class SpringApplication implements DialectSession {
     this.databases = new Databases(beans, module.facts());
     this.producers = new ProducerFactories(module.facts());
     this.boot = new AutoConfiguration(beans, module.configurations(), producers, module.facts());
-    this.deliveries = new Deliveries(module, beans, boot.beanFactory());
+    this.serializers = new Serializers(module, beans);
+    this.deliveries =
+        new Deliveries(
+            module,
+            beans,
+            boot.beanFactory(),
+            new DeadLetterTemplates(module, beans, boot, producers, serializers));
     this.requirements = new TransactionRequirements(module, beans, producers);
     this.containers = new ContainersInCode(module, beans, boot, producers);
 
@@ -74,6 +84,7 @@ final class SpringApplication implements DialectSession {
   public List<LibrarySemantics> semantics() {
     return List.of(
         requirements,
+        serializers,
         new PrefixSemantics(producers, module.facts()),
         deliveries.semantics(),
         new BoundFactories(beans, boot, producers, module.facts()),
@@ -158,6 +169,7 @@ final class SpringApplication implements DialectSession {
     containers.finish();
     IgnoredProperties ignored = new IgnoredProperties(module);
     new ConfiguredClients(module, beans, ignored).add(boot.producer());
+    new NeededProperties(module).report();
     producers.settle(module);
     producers.all().forEach(ignored::addTo);
     listeners.consumers().forEach(ignored::addTo);

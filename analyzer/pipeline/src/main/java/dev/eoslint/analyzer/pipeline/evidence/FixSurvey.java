@@ -15,9 +15,11 @@ import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.FailureDomain;
 import dev.eoslint.analyzer.model.FixContext;
+import dev.eoslint.analyzer.model.Precondition.Answer;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.pipeline.program.Accesses;
 import dev.eoslint.analyzer.pipeline.program.FlowCode;
+import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.ArrayList;
@@ -128,7 +130,20 @@ record FixSurvey(FlowCode code, StoreSetup stores) {
                         type.declaredMethods()
                             .flatMap(
                                 method -> type.annotationTypes(method.declaration().annotations())))
-                .anyMatch(name -> name.startsWith("org.springframework.web.")));
+                .anyMatch(name -> name.startsWith("org.springframework.web.")),
+        client.map(FixSurvey::findsByString).orElse(Answer.UNKNOWN));
+  }
+
+  private static Answer findsByString(TypeSymbol repository) {
+    Answer answer = Answer.UNKNOWN;
+    for (JavaType base : repository.allSuperTypes().toList()) {
+      if (base.simpleName().startsWith("Reactive")) {
+        return Answer.FAILS;
+      } else if (base.arguments().size() == 2 && !base.arguments().get(1).isVariable()) {
+        answer = base.arguments().get(1).is("java.lang.String") ? Answer.HOLDS : Answer.FAILS;
+      }
+    }
+    return answer;
   }
 
   private static boolean isInLoop(Event event, EventIds ids) {

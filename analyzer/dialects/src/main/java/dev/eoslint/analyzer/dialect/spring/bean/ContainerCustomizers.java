@@ -43,6 +43,14 @@ public record ContainerCustomizers(ModuleContext module) {
                         || argument.simpleName().equals("ConcurrentMessageListenerContainer"));
   }
 
+  /** Returns whether Boot applies one of {@code beans}. */
+  public boolean appliesAny(SpringBeans beans) {
+    return Stream.concat(
+            beans.endingWith("." + NAME).stream().map(SpringBeans.Bean::type),
+            beans.components(NAME).stream().flatMap(type -> type.superTypes().stream()))
+        .anyMatch(type -> type.simpleName().equals(NAME) && applies(type));
+  }
+
   /** Returns whether code calls {@code setter}, and only in customizers that Boot ignores. */
   public boolean onlyIgnoredOnesCall(String setter) {
     JavaProject project = module.project();

@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.dialect.spring.bean.PostProcessors;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
 import dev.eoslint.analyzer.dialect.spring.delivery.CommitSettings.AckMode;
 import dev.eoslint.analyzer.engine.spi.CompositeSemantics;
+import dev.eoslint.analyzer.engine.spi.Engine;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.facts.Delivery;
 import dev.eoslint.analyzer.facts.Event;
@@ -41,6 +42,7 @@ public final class Deliveries {
       Set.of("Consumer", "KafkaConsumer", "Message", "MessageHeaders", "Map");
 
   private final ErrorHandlers errorHandlers;
+  private final DeadLetterTemplates templates;
   private final ListenerFlows flows;
   private final FailurePaths failures;
   private final TransactionalDefaults defaults;
@@ -54,7 +56,12 @@ public final class Deliveries {
   private record Run(
       ListenerContainer container, Optional<AckMode> mode, Trace trace, FlowFact flow) {}
 
-  public Deliveries(ModuleContext module, SpringBeans beans, BeanFactory beanFactory) {
+  public Deliveries(
+      ModuleContext module,
+      SpringBeans beans,
+      BeanFactory beanFactory,
+      DeadLetterTemplates templates) {
+    this.templates = templates;
     this.facts = module.facts();
     this.beans = beans;
     this.settings = new CommitSettings(module.configurations(), beans.applications());
@@ -79,6 +86,11 @@ public final class Deliveries {
             flows));
   }
 
+  /** Runs what the advice for all listeners needs, before the first of them. */
+  public void prepare(Engine engine) {
+    templates.create(engine);
+  }
+
   /**
    * Starts the execution of a listener.
    *
@@ -88,6 +100,9 @@ public final class Deliveries {
   public FlowFact startExecution(ListenerContainer container, Execution at) {
     Optional<AckMode> mode = settings.ackMode(container, at);
     ErrorHandlers.Found handlers = errorHandlers.find(container, at);
+    RecoveryAdvice advice =
+        new RecoveryAdvice(
+            failures.version(), container, handlers, templates.of(container, at), at);
     Delivery delivery =
         new Delivery(
             container.annotation().site(),
@@ -98,7 +113,7 @@ public final class Deliveries {
             ProxyAnnotations.async(container.method()).map(MergedAnnotation::site),
             handlers.described(),
             container.batchElement(),
-            failures.adviceFor(container).wording(handlers));
+            advice.wording());
     Optional<Handling.Recoverer> recoverer =
         handlers
             .object()
@@ -127,7 +142,7 @@ public final class Deliveries {
         lacksHandler
             ? Optional.of(Behavior.DROPS_AFTER_RETRIES)
             : dropDespite(handlers, container, at);
-    defaults.inspect(container, handlers, drop, flow, at);
+    defaults.inspect(container, handlers, drop, flow, advice, at);
     if (settings.isSetUpElsewhere(container, mode)) {
       flow.note(
           Grounds.open(
@@ -138,7 +153,7 @@ public final class Deliveries {
               "Review that the ack mode is manual, and what becomes of a failed record.",
               unread.forSetup(flow.origin().qualifiedName())));
     } else if (lacksHandler) {
-      failures.stateDefault(handling, container, container.ownFactory(at));
+      failures.stateDefault(handling, container, container.ownFactory(at), advice);
       new PostProcessors(beans)
           .unrunOnFactories()
           .or(beans::unreadKafkaImport)

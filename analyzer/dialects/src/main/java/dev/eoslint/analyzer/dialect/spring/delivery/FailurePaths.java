@@ -32,10 +32,6 @@ record FailurePaths(Optional<KafkaVersion> version) {
     return version.filter(known -> known.compareTo(new KafkaVersion(2, 5, 8)) < 0).isEmpty();
   }
 
-  RecoveryAdvice adviceFor(ListenerContainer container) {
-    return new RecoveryAdvice(version, container.transactional(), container.configuredByBoot());
-  }
-
   private boolean isBefore(int major, int minor) {
     return version
         .filter(known -> !known.isMinorOrLater(KafkaVersion.of(major, minor)))
@@ -96,11 +92,15 @@ record FailurePaths(Optional<KafkaVersion> version) {
    * States the default handler as a loss if it never retries, or if the application builds the
    * factory and leaves the handler out. Until 2.8, the default for batches seeks back without end.
    */
-  void stateDefault(Handling handling, ListenerContainer container, Optional<Site> factory) {
+  void stateDefault(
+      Handling handling,
+      ListenerContainer container,
+      Optional<Site> factory,
+      RecoveryAdvice advice) {
     boolean skips =
         isBefore(2, 5) || (factory.isPresent() && !(container.batches() && isBefore(2, 8)));
     if (skips && container.plainInSources()) {
-      Explanation words = SpringWording.defaultHandler(!isBefore(2, 5), adviceFor(container));
+      Explanation words = SpringWording.defaultHandler(!isBefore(2, 5), advice);
       handling.dropsByDefault(
           factory.orElse(container.annotation().site()),
           container.complete()

@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.model.Precondition.Answer;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -19,6 +20,7 @@ import java.util.Set;
  * A listener method and what is known of its container.
  *
  * @param factory the container factory; opaque if it is unresolved
+ * @param producer the producer factory of its transaction manager, if it has one that is known
  * @param configuredByBoot whether {@code spring.kafka.listener.*} and error handler beans apply
  * @param complete whether all code that configures the factory is known
  * @param plainInSources whether only a property from outside the sources could make it
@@ -30,6 +32,7 @@ public record ListenerContainer(
     Optional<MergedAnnotation> retryableTopic,
     ClientFact consumer,
     AbstractValue factory,
+    Optional<ClientFact> producer,
     boolean configuredByBoot,
     boolean transactional,
     boolean complete,
@@ -39,6 +42,16 @@ public record ListenerContainer(
   /** Returns where the application creates the factory, unless Spring Boot does. */
   Optional<Site> ownFactory(Execution at) {
     return at.state().object(factory, LibraryObject.class).flatMap(LibraryObject::creation);
+  }
+
+  /** Returns whether it passes on one record at a time. A list can also be one record's value. */
+  Answer takesSingleRecords() {
+    if (batches) {
+      return Answer.FAILS;
+    }
+    return method.parameterTypes().anyMatch(type -> type.is("java.util.List"))
+        ? Answer.UNKNOWN
+        : Answer.HOLDS;
   }
 
   Optional<Variable> acknowledgment() {

@@ -1,107 +1,122 @@
 package dev.eoslint.analyzer.dialect.spring.delivery;
 
+import dev.eoslint.analyzer.dialect.inject.Execution;
+import dev.eoslint.analyzer.dialect.spring.delivery.DeadLetterTemplates.Template;
+import dev.eoslint.analyzer.dialect.spring.delivery.RecoveryCode.Recoverer;
+import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.facts.Delivery;
 import dev.eoslint.analyzer.facts.Wording;
 import dev.eoslint.analyzer.facts.Wording.Mistake;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
+import dev.eoslint.analyzer.model.Cure;
 import dev.eoslint.analyzer.model.Explanation;
 import dev.eoslint.analyzer.model.FailureHandler;
+import dev.eoslint.analyzer.model.Precondition;
+import dev.eoslint.analyzer.model.Precondition.Need;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.JavaProject;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
-/**
- * Says how one listener container can keep its failed records.
- *
- * @param version the release of Spring Kafka; an unknown one is taken to be recent
- * @param configuredByBoot whether Spring Boot gives handler beans to the container's factory
- */
-record RecoveryAdvice(
-    Optional<KafkaVersion> version, boolean transactional, boolean configuredByBoot) {
+/** Says how one listener container can keep its failed records. */
+final class RecoveryAdvice {
   private static final KafkaVersion DEFAULT_ERROR_HANDLER = new KafkaVersion(2, 8, 0);
-
-  /** Since this release, a processor gives its recoverer the consumer for every exception. */
-  private static final KafkaVersion RECOVERER_GETS_CONSUMER = new KafkaVersion(2, 9, 0);
-
-  private static final KafkaVersion LOWER_CASE_SUFFIX = new KafkaVersion(3, 3, 0);
   private static final String COMMITS = ", so the container's transaction commits.";
 
   /**
-   * A recoverer that commits the dead letter and the offset together. {@code commitRecovered} does
-   * that too, but makes the container skip its poll if it cannot begin a transaction.
+   * A processor never recovers one record of a batch. With {@code batchRecoverAfterRollback} and
+   * {@code commitRecovered} it gives up on all of them, and skips a poll in an outage.
    */
-  private static final String RECOVERER =
-      """
-      var deadLetters = %s;
-      ConsumerAwareRecordRecoverer recoverer = (failed, consumer, cause) ->
-          <template>.executeInTransaction(tx -> {
-            deadLetters.accept(failed, consumer, cause);
-            var partition = new TopicPartition(failed.topic(), failed.partition());
-            var offsets = Map.of(partition, new OffsetAndMetadata(failed.offset() + 1));
-            tx.sendOffsetsToTransaction(offsets, consumer.groupMetadata());
-            return null;
-          });
-      """;
+  private static final String RETRY_BATCH =
+      ", so that the batch rolls back and is retried. In the listener, send a record that can never succeed to a dead-letter topic, or it blocks its partition.";
 
-  private static final String NEW_RECOVERER = "new DeadLetterPublishingRecoverer(<template>)";
+  private final Optional<KafkaVersion> version;
+  private final ListenerContainer container;
+  private final ErrorHandlers.Found handlers;
+  private final List<Template> templates;
+  private final Optional<Site> factory;
+  private final Recoverer recoverer;
 
-  /** Stands for a recoverer that exists, since that may send to other topics than a new one. */
-  private static final String OWN_RECOVERER = "<your recoverer>";
+  /**
+   * Creates the advice for a container that has these handlers.
+   *
+   * @param version the release of Spring Kafka; an unknown one is taken to be recent
+   */
+  RecoveryAdvice(
+      Optional<KafkaVersion> version,
+      ListenerContainer container,
+      ErrorHandlers.Found handlers,
+      List<Template> templates,
+      Execution at) {
+    this.version = version;
+    this.container = container;
+    this.handlers = handlers;
+    this.templates = templates;
+    this.factory = container.ownFactory(at);
+    if (handlers.described().filter(it -> it.means() == FailureHandler.RECOVERER).isEmpty()) {
+      this.recoverer = Recoverer.NEW;
+    } else if (handlers.library(at).flatMap(it -> DeadLetters.of(it, at)).isPresent()) {
+      this.recoverer = Recoverer.OWN_PUBLISHER;
+    } else {
+      this.recoverer = Recoverer.OWN_FUNCTION;
+    }
+  }
 
-  private static final String PROCESSOR =
-      "new DefaultAfterRollbackProcessor<>(recoverer, new FixedBackOff(5_000, 12))";
-  private static final String PROCESSOR_BEAN =
-      """
-      @Bean AfterRollbackProcessor<Object, Object> afterRollback(KafkaTemplate<?, ?> kafka) {
-      %s  return %s;
-      }""";
-  private static final String HANDLER_BEAN =
-      """
-      @Bean DefaultErrorHandler errorHandler(KafkaTemplate<?, ?> kafka) {
-        return new DefaultErrorHandler(
-            new DeadLetterPublishingRecoverer(kafka), new FixedBackOff(5_000, 12));
-      }""";
-  private static final String HANDLER_ON_FACTORY =
-      """
-      <factory>.setCommonErrorHandler(new DefaultErrorHandler(
-          new DeadLetterPublishingRecoverer(<template>), new FixedBackOff(5_000, 12)));""";
-
-  /** Returns the words for a listener whose container has these handlers. */
-  Wording wording(ErrorHandlers.Found handlers) {
+  /** Returns the words for the container's listener. */
+  Wording wording() {
+    Explanation replace = replace("Replace", "Remove");
     return SpringWording.LISTENER
         .with(
             Mistake.SWALLOWED_FAILURE,
-            rethrow("Rethrow the exception without acknowledging", handlers, /* abort= */ false)
+            rethrow("Rethrow the exception without acknowledging", /* abort= */ false)
                 .withWhy(
                     "The container moves on to the next record, whether or not this one was acknowledged."))
         .with(
             Mistake.SWALLOWED_FAILURE_IN_TRANSACTION,
-            rethrow("Rethrow the exception", handlers, /* abort= */ true)
+            rethrow("Rethrow the exception", /* abort= */ true)
                 .withMessage("Listener swallows a failure" + COMMITS))
         .with(
             Mistake.HANDLED_FAILURE_IN_TRANSACTION,
-            replace("Replace", handlers)
-                .withMessage("Error handler takes the failed record" + COMMITS))
+            replace.withMessage("Error handler takes the failed record" + COMMITS))
         .with(
             Mistake.RETRY_TOPIC_IN_TRANSACTION,
-            replace("Replace", handlers)
-                .withMessage("A retry topic takes the failed record" + COMMITS))
-        .with(Mistake.DROPPED_RECORD, replace("Replace", handlers));
+            replace.withMessage("A retry topic takes the failed record" + COMMITS))
+        .with(Mistake.DROPPED_RECORD, replace);
   }
 
   /** Returns the fix for a container that leaves some or all failures to the default handling. */
-  Explanation addHandler(boolean hasRecoverer) {
-    return deadLetters(configuredByBoot ? "Declare" : "Give the container factory", hasRecoverer);
+  Explanation addHandler() {
+    return deadLetters(
+        container.configuredByBoot() ? "Declare" : "Give the container factory",
+        "Turn batchRecoverAfterRollback off");
   }
 
   /** Returns the fix for a processor that does not commit the offset of a recovered record. */
-  Explanation commitRecovered() {
+  Explanation commitRecovered(Site processor) {
     String caveat = " With commitRecovered instead, an outage of the brokers can skip records.";
-    return isBefore(RECOVERER_GETS_CONSUMER)
-        ? Explanation.ofFix(
-            "Upgrade Spring Kafka to 2.9 or later, and let the recoverer send the offset in the dead letter's transaction."
-                + caveat)
-        : Explanation.ofFix(
-                "Let the recoverer send the offset in the dead letter's transaction." + caveat)
-            .withCode(RECOVERER.formatted(OWN_RECOVERER).strip());
+    if (isBefore(RecoveryCode.RECOVERER_GETS_CONSUMER)) {
+      return Explanation.ofFix(
+          "Upgrade Spring Kafka to 2.9 or later, and let the recoverer send the offset in the dead letter's transaction."
+              + caveat);
+    }
+    String fix = "Let the recoverer send the offset in the dead letter's transaction." + caveat;
+    Recoverer own = recoverer == Recoverer.NEW ? Recoverer.OWN_FUNCTION : recoverer;
+    Set<String> taken = variablesAround(processor);
+    return Explanation.ofFix(fix)
+        .offering(
+            templates.stream()
+                .filter(template -> !template.ofManager())
+                .map(
+                    template ->
+                        Cure.inJava(
+                            fix,
+                            new RecoveryCode(version, template, /* asBean= */ false, taken)
+                                .recoverer(own),
+                            List.of(template.connects())))
+                .toList());
   }
 
   /**
@@ -110,17 +125,20 @@ record RecoveryAdvice(
    *
    * @param abort whether the failure has to roll back the listener's sends
    */
-  private Explanation rethrow(String action, ErrorHandlers.Found handlers, boolean abort) {
+  private Explanation rethrow(String action, boolean abort) {
     if (!handlers.any()) {
       return deadLetters(
-          action + (configuredByBoot ? ", and declare" : ", and give the container factory"),
-          /* hasRecoverer= */ false);
+          action
+              + (container.configuredByBoot()
+                  ? ", and declare"
+                  : ", and give the container factory"),
+          action);
     }
     return handlers
             .described()
             .filter(it -> !keepsRecord(it) || (abort && !it.afterRollback()))
             .isPresent()
-        ? replace(action + ", and replace", handlers)
+        ? replace(action + ", and replace", action + ", and remove")
         : Explanation.ofFix(action + ", so that the container's error handling gets it.");
   }
 
@@ -129,57 +147,85 @@ record RecoveryAdvice(
         || handler.means() == FailureHandler.RETRY_TOPIC;
   }
 
-  private Explanation replace(String action, ErrorHandlers.Found handlers) {
+  private Explanation replace(String replace, String remove) {
+    String handler;
     if (handlers.usesRetryTopics()) {
-      return deadLetters(action + " the retry topics with", /* hasRecoverer= */ false);
+      handler = " the retry topics";
+    } else if (handlers.described().filter(Delivery.ErrorHandler::afterRollback).isPresent()) {
+      handler = " the processor";
+    } else {
+      handler = " the error handler";
     }
-    Optional<Delivery.ErrorHandler> handler = handlers.described();
-    return deadLetters(
-        action
-            + (handler.filter(Delivery.ErrorHandler::afterRollback).isPresent()
-                ? " the processor with"
-                : " the error handler with"),
-        handler.filter(RecoveryAdvice::keepsRecord).isPresent());
-  }
-
-  /** Returns a fix that ends {@code action} with the handler that fits this container. */
-  private Explanation deadLetters(String action, boolean hasRecoverer) {
-    String caveat = hasRecoverer ? " Keep your recoverer, and send any failure event from it." : "";
-    String fix =
-        "%s %s that has a back-off and a DeadLetterPublishingRecoverer."
-            .formatted(action, handlerName());
-    if (transactional) {
-      return Explanation.ofFix(fix + caveat)
-          .withCode(
-              hasRecoverer ? processorCode(OWN_RECOVERER) : needs() + processorCode(NEW_RECOVERER));
-    }
-    return isBefore(DEFAULT_ERROR_HANDLER)
-        ? Explanation.ofFix("Upgrade Spring Kafka to 2.8 or later. " + fix)
-        : Explanation.ofFix(fix + caveat)
-            .withCode(needs() + (configuredByBoot ? HANDLER_BEAN : HANDLER_ON_FACTORY));
+    return deadLetters(replace + handler + " with", remove + handler);
   }
 
   /**
-   * Returns the comment on what a new recoverer needs, since it fails without a word at startup.
+   * Returns the cures that end {@code action} with the handler that fits this container.
+   *
+   * @param forBatch what to do instead if a transaction holds a whole batch
    */
-  private String needs() {
-    return "// Needs: a topic named as the input plus \"%s\", and serializers for the consumed types\n"
-        .formatted(isBefore(LOWER_CASE_SUFFIX) ? ".DLT" : "-dlt");
+  private Explanation deadLetters(String action, String forBatch) {
+    String fix =
+        "%s %s that has a back-off and a DeadLetterPublishingRecoverer."
+            .formatted(action, handlerName());
+    if (!container.transactional() && isBefore(DEFAULT_ERROR_HANDLER)) {
+      return Explanation.ofFix("Upgrade Spring Kafka to 2.8 or later. " + fix);
+    }
+    boolean isNew = recoverer == Recoverer.NEW;
+    String text = isNew ? fix : fix + " Keep your recoverer, and send any failure event from it.";
+    if (container.transactional()) {
+      Need single = Precondition.SINGLE_RECORDS.is(container.takesSingleRecords());
+      List<Cure> cures = new ArrayList<>();
+      for (Template template : templates) {
+        cures.add(
+            Cure.inJava(
+                text,
+                codeWith(template).processor(recoverer),
+                isNew
+                    ? List.of(single, template.connects(), template.serializes())
+                    : List.of(single, template.connects())));
+      }
+      String template = " Give it a transactional template that can serialize the input.";
+      cures.add(Cure.inWords(isNew ? fix + template : text, List.of(single)));
+      return Explanation.ofFix(forBatch + RETRY_BATCH).offering(cures);
+    } else if (!isNew) {
+      return Explanation.ofFix(text);
+    }
+    return Explanation.ofFix(fix + " Give it a template with the input's brokers and serializers.")
+        .offering(
+            templates.stream()
+                .map(
+                    template ->
+                        Cure.inJava(
+                            fix,
+                            codeWith(template).errorHandler(container.batches()),
+                            List.of(template.connects(), template.serializes())))
+                .toList());
   }
 
-  private String processorCode(String deadLetters) {
-    String recoverer =
-        (isBefore(RECOVERER_GETS_CONSUMER)
-                ? "ConsumerRecordRecoverer recoverer = %s;\n"
-                : RECOVERER)
-            .formatted(deadLetters);
-    return configuredByBoot
-        ? PROCESSOR_BEAN.formatted(recoverer.replace("<template>", "kafka").indent(2), PROCESSOR)
-        : "%s<factory>.setAfterRollbackProcessor(\n    %s);".formatted(recoverer, PROCESSOR);
+  private RecoveryCode codeWith(Template template) {
+    boolean asBean = container.configuredByBoot();
+    return new RecoveryCode(
+        version,
+        template,
+        asBean,
+        asBean ? Set.of() : factory.map(this::variablesAround).orElseGet(Set::of));
+  }
+
+  /** Returns the names of the variables of the method that holds {@code site}. */
+  private Set<String> variablesAround(Site site) {
+    JavaProject project = container.method().owner().project();
+    return project.sources().file(site.file()).stream()
+        .flatMap(file -> project.typesIn(file).stream())
+        .flatMap(type -> Syntax.declaredAround(site, type).stream())
+        .flatMap(method -> method.locals().stream())
+        .map(local -> local.declaration().name())
+        .collect(Collectors.toSet());
   }
 
   private String handlerName() {
-    if (!configuredByBoot) {
+    boolean transactional = container.transactional();
+    if (!container.configuredByBoot()) {
       return transactional ? "a DefaultAfterRollbackProcessor" : "a DefaultErrorHandler";
     }
     // Boot ignores a processor with other type arguments.

@@ -95,7 +95,7 @@ public final class SpringWording {
   /** Returns the words for a container without an error handler. */
   static Explanation defaultHandler(boolean retries, RecoveryAdvice advice) {
     return advice
-        .addHandler(/* hasRecoverer= */ false)
+        .addHandler()
         .withMessage(
             "Container has no error handler, and the default skips a failed record %s."
                 .formatted(retries ? "after 10 attempts without a pause" : "without a retry"))

@@ -8,11 +8,12 @@ import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.FlowFact;
 import dev.eoslint.analyzer.facts.Trace;
+import dev.eoslint.analyzer.model.Cure;
 import dev.eoslint.analyzer.model.DeliveryHazard.ContainerDefault;
 import dev.eoslint.analyzer.model.DeliveryHazard.ContainerDefault.Behavior;
 import dev.eoslint.analyzer.model.Explanation;
-import dev.eoslint.analyzer.model.FailureHandler;
 import dev.eoslint.analyzer.model.Grounds;
+import dev.eoslint.analyzer.model.Precondition;
 import dev.eoslint.analyzer.model.Site;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +46,7 @@ final class TransactionalDefaults {
       ListenerContainer container,
       FlowFact flow,
       Trace trace,
-      boolean hasRecoverer) {}
+      RecoveryAdvice advice) {}
 
   private final FactCollector facts;
   private final SpringBeans beans;
@@ -75,27 +76,21 @@ final class TransactionalDefaults {
       ErrorHandlers.Found handlers,
       Optional<Behavior> drop,
       FlowFact flow,
+      RecoveryAdvice advice,
       Execution at) {
     var stops = at.attribute(container.factory(), ErrorHandlerSemantics.STOPS_WHEN_FENCED);
     anyFactorySetsStop |= stops.isPresent();
     if (!container.transactional()) {
       return;
     }
-    boolean hasRecoverer =
-        handlers.described().filter(it -> it.means() == FailureHandler.RECOVERER).isPresent();
     Site factory = container.ownFactory(at).orElse(container.annotation().site());
     if (drop.isPresent() && !FailurePaths.neverRecovers(container, handlers, at)) {
-      found.add(new Found(drop.get(), factory, container, flow, facts.trace(), hasRecoverer));
+      found.add(new Found(drop.get(), factory, container, flow, facts.trace(), advice));
     }
     if (failures.canStopWhenFenced() && stops.filter(value -> !value.isKnown(false)).isEmpty()) {
       found.add(
           new Found(
-              Behavior.SKIPS_FENCED_RECORDS,
-              factory,
-              container,
-              flow,
-              facts.trace(),
-              hasRecoverer));
+              Behavior.SKIPS_FENCED_RECORDS, factory, container, flow, facts.trace(), advice));
     }
     handlers
         .library(at)
@@ -110,7 +105,7 @@ final class TransactionalDefaults {
                         container,
                         flow,
                         facts.trace(),
-                        hasRecoverer)));
+                        advice)));
   }
 
   private static boolean leavesOffsetOfDeadLetter(LibraryObject handler) {
@@ -172,15 +167,22 @@ final class TransactionalDefaults {
     if (!each.site().equals(each.container().annotation().site())) {
       return Explanation.ofFix("Call " + STOP + " on the factory" + RESTART);
     }
-    return customizers.areSupported()
-        ? Explanation.ofFix(
-                "Declare a bean of type "
-                    + ContainerCustomizers.TYPE
-                    + " that sets stopContainerWhenFenced"
-                    + RESTART)
-            .withCode(CUSTOMIZER)
-        : Explanation.ofFix(
-            "In a BeanPostProcessor, call " + STOP + " on Boot's container factory" + RESTART);
+    if (!customizers.areSupported()) {
+      return Explanation.ofFix(
+          "In a BeanPostProcessor, call " + STOP + " on Boot's container factory" + RESTART);
+    }
+    return Explanation.ofFix("In your ContainerCustomizer, call " + STOP + RESTART)
+        .offering(
+            List.of(
+                Cure.inJava(
+                    "Declare a bean of type "
+                        + ContainerCustomizers.TYPE
+                        + " that sets stopContainerWhenFenced"
+                        + RESTART,
+                    CUSTOMIZER,
+                    List.of(
+                        Precondition.NO_CONTAINER_CUSTOMIZER.holdsIf(
+                            !customizers.appliesAny(beans))))));
   }
 
   /** Every verdict already assumes that no failure outlasts the retries. */
@@ -197,18 +199,18 @@ final class TransactionalDefaults {
   }
 
   private Explanation explanation(Found each) {
-    RecoveryAdvice advice = failures.adviceFor(each.container());
+    RecoveryAdvice advice = each.advice();
     return switch (each.behavior()) {
       case DROPS_AFTER_RETRIES ->
           advice
-              .addHandler(each.hasRecoverer())
+              .addHandler()
               .withMessage(
                   "Transactional container drops a failed record after 10 attempts without a pause.")
               .withWhy(
                   "Even a short outage of a database or service loses every record that is read during it.");
       case DROPS_AFTER_ROLLBACKS ->
           advice
-              .addHandler(each.hasRecoverer())
+              .addHandler()
               .withMessage(
                   "Transactional container drops a record after 10 rollbacks: it has no after-rollback processor.")
               .withWhy(
@@ -221,7 +223,7 @@ final class TransactionalDefaults {
                   "After a transaction timeout, it logs the error and goes on without seeking back, so the records are lost.");
       case LEAVES_RECOVERED_OFFSET ->
           advice
-              .commitRecovered()
+              .commitRecovered(each.site())
               .withMessage(
                   "The offset of a recovered record is not committed: commitRecovered is false.")
               .withWhy(

@@ -365,19 +365,18 @@ public final class TransactionRequirements implements CallObserver {
         shared
             ? "Send inside executeInTransaction() only if the template's inTransaction() is false: other callers of this send already have a transaction."
             : "Send inside executeInTransaction().";
-    Explanation advice =
-        Explanation.ofFix(
-            containerFix
-                .map(
-                    fix ->
-                        fix
-                            + ". For other callers, send inside executeInTransaction() if inTransaction() is false.")
-                .orElse(forEntry));
-    return send.frame()
-        .method()
-        .flatMap(method -> SendCode.at(send.site(), method))
-        .map(code -> advice.withCode(shared ? code.inAnyTransaction() : code.inOwnTransaction()))
-        .orElse(advice);
+    String fix =
+        containerFix
+            .map(
+                ofContainer ->
+                    ofContainer
+                        + ". For other callers, send inside executeInTransaction() if inTransaction() is false.")
+            .orElse(forEntry);
+    return Explanation.ofFix(fix)
+        .offering(
+            send.frame().method().flatMap(method -> SendCode.at(send.site(), method)).stream()
+                .map(code -> shared ? code.inAnyTransaction(fix) : code.inOwnTransaction(fix))
+                .toList());
   }
 
   /** Returns what shows that Spring itself calls {@code method}, or its direct caller. */

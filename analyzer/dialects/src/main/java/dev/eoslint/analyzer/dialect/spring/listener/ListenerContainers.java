@@ -10,12 +10,14 @@ import dev.eoslint.analyzer.dialect.spring.bean.ProfileRivals;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.dialect.spring.boot.BootSettings;
+import dev.eoslint.analyzer.dialect.spring.delivery.ProxyAnnotations;
 import dev.eoslint.analyzer.dialect.spring.factory.AutoConfiguration;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.facts.ContainerFact;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.IgnoredSetting;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -126,7 +128,7 @@ record ListenerContainers(
                     new ContainerFact(
                         bean.map(SpringBeans.Bean::site),
                         known.creation(),
-                        managerFix(configured))),
+                        managerFix(listener, configured))),
         plainInSources,
         boots ? bypassedSettings(at) : List.of());
   }
@@ -251,22 +253,44 @@ record ListenerContainers(
                             && bean.type().name().startsWith("org.springframework.transaction."));
   }
 
-  private String managerFix(boolean configuredByBoot) {
+  /** Returns how a listener gets into a transaction of its container, without a final period. */
+  private String managerFix(Listener listener, boolean configuredByBoot) {
+    String fix = configuredByBoot ? declareManager() : passManager();
+    return ProxyAnnotations.async(listener.method()).isEmpty()
+        ? fix
+        : "Run the listener on its container's thread, without @Async. " + fix;
+  }
+
+  private String declareManager() {
+    return "Declare a bean of exactly KafkaTransactionManager<Object, Object>, "
+        + (hasManagerBean() || !usesDatabase()
+            ? "which Spring Boot gives to its containers"
+            : "and the database's manager as a @Primary bean named transactionManager");
+  }
+
+  /** Returns the fix for an own factory, which needs no bean that could displace the database's. */
+  private String passManager() {
+    Optional<KafkaVersion> version =
+        module.dependencies().version("org.springframework.kafka:spring-kafka");
     String setter =
-        module
-            .dependencies()
-            .version("org.springframework.kafka:spring-kafka")
-            .map(
-                version ->
-                    version.isMinorOrLater(KafkaVersion.of(3, 2))
-                        ? "setKafkaAwareTransactionManager()"
-                        : "setTransactionManager()")
-            .orElse(
-                "setKafkaAwareTransactionManager() (setTransactionManager() before Spring Kafka 3.2)");
-    return configuredByBoot
-        ? "Declare a bean of exactly KafkaTransactionManager<Object, Object>, which Spring Boot"
-            + " gives to its containers"
-        : "Pass a KafkaTransactionManager to the container properties with " + setter;
+        version.filter(known -> !known.isMinorOrLater(KafkaVersion.of(3, 2))).isPresent()
+            ? "setTransactionManager"
+            : "setKafkaAwareTransactionManager";
+    return (hasManagerBean()
+                ? "Pass the KafkaTransactionManager bean to the container properties with %s()"
+                : "Call %s(new KafkaTransactionManager<>(producerFactory)) on the container properties")
+            .formatted(setter)
+        + (version.isEmpty() ? " (setTransactionManager() before Spring Kafka 3.2)" : "");
+  }
+
+  private boolean hasManagerBean() {
+    return boot.definesManager()
+        || !beans.ofType(SpringTypes.declaredAs(SpringTypes.AWARE_MANAGER)).isEmpty();
+  }
+
+  private boolean usesDatabase() {
+    return beans.mentions("JpaRepository", "EntityManager", "JdbcTemplate", "JdbcClient")
+        || module.dependencies().artifacts().stream().anyMatch(LibraryName.JPA_ARTIFACT::matches);
   }
 
   private List<IgnoredSetting> bypassedSettings(Execution at) {

@@ -71,6 +71,9 @@ public final class SpringListeners {
   public void run(Interpreter interpreter) {
     List<Listener> all = ListenerMethods.find(beans);
     noteUnusedFactory(all);
+    if (!all.isEmpty()) {
+      deliveries.prepare(interpreter.engine());
+    }
     for (Listener listener : all) {
       Optional<String> obstacle = beans.activation().obstacleTo(listener.bean());
       if (obstacle.isPresent()) {
@@ -167,7 +170,7 @@ public final class SpringListeners {
     }
   }
 
-  private static ListenerContainer describe(
+  private ListenerContainer describe(
       Listener listener, Container container, ClientFact consumer, Execution at) {
     return new ListenerContainer(
         listener.method(),
@@ -175,6 +178,7 @@ public final class SpringListeners {
         listener.retryableTopic(),
         consumer,
         container.factory(),
+        container.manager().flatMap(manager -> producers.of(manager, at)),
         at.attribute(container.factory(), ContainerSemantics.BOOT).isPresent(),
         container.transactional(),
         container.transactional() || container.unmanaged().isPresent(),
