@@ -152,8 +152,7 @@ final class PastedHandlersTest {
   @FieldSource("ALL")
   void processorKeepsTheFunctionOfAnErrorHandler(BootRelease boot) throws Exception {
     String function =
-        "(record, failure) -> DeadLetters.send(kafka, record.topic() + \"%s\", record.value())"
-            .formatted(suffixOf(boot));
+        "(record, failure) -> new DeadLetterPublishingRecoverer(kafka).accept(record, failure)";
     String handler =
         """
         @Bean DefaultErrorHandler handler(KafkaTemplate<?, ?> kafka) {
@@ -162,19 +161,6 @@ final class PastedHandlersTest {
         """
             .formatted(function);
     create(boot, handler).transactional();
-    service.add(
-        "DeadLetters",
-        """
-        class DeadLetters {
-          static void send(KafkaTemplate kafka, String topic, Object value) {
-            if (kafka.inTransaction()) {
-              kafka.send(topic, value);
-            } else {
-              kafka.executeInTransaction(own -> own.send(topic, value));
-            }
-          }
-        }
-        """);
     String code = service.codeOf(SWALLOWED);
 
     service.replace("Wiring", handler, "");

@@ -12,14 +12,15 @@ import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.dialect.spring.boot.BootSettings;
 import dev.eoslint.analyzer.dialect.spring.delivery.ProxyAnnotations;
 import dev.eoslint.analyzer.dialect.spring.factory.AutoConfiguration;
+import dev.eoslint.analyzer.dialect.spring.manager.ManagerBeans;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.facts.ContainerFact;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
-import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.IgnoredSetting;
+import dev.eoslint.analyzer.model.TransactionManagers;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.List;
 import java.util.Optional;
@@ -263,7 +264,7 @@ record ListenerContainers(
 
   private String declareManager() {
     return "Declare a bean of exactly KafkaTransactionManager<Object, Object>, "
-        + (hasManagerBean() || !usesDatabase()
+        + (hasManagerBean() || !disturbsDatabase()
             ? "which Spring Boot gives to its containers"
             : "and the database's manager as a @Primary bean named transactionManager");
   }
@@ -288,9 +289,14 @@ record ListenerContainers(
         || !beans.ofType(SpringTypes.declaredAs(SpringTypes.AWARE_MANAGER)).isEmpty();
   }
 
-  private boolean usesDatabase() {
-    return beans.mentions("JpaRepository", "EntityManager", "JdbcTemplate", "JdbcClient")
-        || module.dependencies().artifacts().stream().anyMatch(LibraryName.JPA_ARTIFACT::matches);
+  /**
+   * Returns whether a new bean of a manager would remove Spring Boot's for the database, or make a
+   * declared one ambiguous.
+   */
+  private boolean disturbsDatabase() {
+    List<TransactionManagers.Bean> managers =
+        new ManagerBeans(beans, module).list().of(TransactionManagers.Kind.DATABASE);
+    return !managers.isEmpty() && managers.stream().noneMatch(TransactionManagers.Bean::primary);
   }
 
   private List<IgnoredSetting> bypassedSettings(Execution at) {
