@@ -106,7 +106,8 @@ final class ManagerAdvice {
     }
     return Advice.of(
         managers.of(Kind.DATABASE).size() == 1
-            ? "Add @Primary to the bean of the database's transaction manager."
+            ? "Add @Primary to the bean of the database's transaction manager, %s."
+                .formatted(names(managers.of(Kind.DATABASE), "and"))
             : "Add @Primary to the manager that most code needs, and name the manager in all other code.");
   }
 
