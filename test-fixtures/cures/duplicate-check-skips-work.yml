@@ -102,3 +102,21 @@
   advice: if the insert has changed a row
   edits:
     - {file: PaymentService.java, old: 'if (fresh)', new: 'if (!fresh)'}
+
+- name: rolls back on a checked exception
+  fixture: checked-exception-of-the-jdk
+  advice: Add rollbackFor = Exception.class to the @Transactional of Returns.onReturn
+  edits:
+    - {file: Returns.java, old: '@Transactional', new: '@Transactional(rollbackFor = Exception.class)'}
+
+- name: rolls back on a checked exception under JTA
+  fixture: checked-exception-under-jta
+  advice: Add rollbackOn = Exception.class
+  edits:
+    - {file: Returns.java, old: 'transaction.Transactional', new: 'transaction.Transactional(rollbackOn = Exception.class)'}
+
+- name: ends the exemption of a checked exception
+  fixture: checked-exception-exempted
+  advice: remove its noRollbackFor
+  edits:
+    - {file: Returns.java, old: ', noRollbackFor = IOException.class', new: ''}

@@ -173,9 +173,18 @@ public final class HarmTexts {
       case MARKED_EARLY ->
           at(
                   harm,
-                  "The duplicate check marks a record as done before its processing has finished.",
-                  "If processing fails after that, the retry is skipped as a duplicate and the work is lost.",
-                  "Mark the record as done only after its processing has succeeded, and make that processing safe to repeat. If all writes go to one database, do both in one transaction.",
+                  harm.explanation()
+                      .message()
+                      .orElse(
+                          "The duplicate check marks a record as done before its processing has finished."),
+                  harm.explanation()
+                      .why()
+                      .orElse(
+                          "If processing fails after that, the retry is skipped as a duplicate and the work is lost."),
+                  harm.explanation()
+                      .fix()
+                      .orElse(
+                          "Mark the record as done only after its processing has succeeded, and make that processing safe to repeat. If all writes go to one database, do both in one transaction."),
                   "marks the record as processed")
               .withRelated(harm.work(), "the call that is skipped");
       case SEND_SKIPPED ->

@@ -179,6 +179,9 @@ final class Judge {
     }
     complete &= run.end() != Run.End.OUT_OF_BUDGET;
     for (Harm harm : runner.harms(scenario).all()) {
+      if (checkedFailures(scenario).findAny().isPresent() && !isOfCommittedMark(harm, run)) {
+        continue;
+      }
       Blame blame = refined(harm, scenario, run);
       if (harm.step().action() instanceof Step.Unseen
           && !blame.cause().loses()
@@ -203,7 +206,12 @@ final class Judge {
           && !tellsCaller(harm, scenario, run)
           && !isLostAnyway(harm, scenario)
           && !bypassesHandler(harm, scenario, run)) {
-        Optional<Site> doubt = certainty.doubtOf(harm, scenario, run);
+        Optional<Site> doubt =
+            checkedFailures(scenario)
+                .filter(step -> step.action() instanceof Step.Throws it && !it.certain())
+                .map(Step::site)
+                .findFirst()
+                .or(() -> certainty.doubtOf(harm, scenario, run));
         if (known == null || doubt.isEmpty()) {
           violations.put(
               key,
@@ -213,10 +221,24 @@ final class Judge {
                   blame.site(),
                   blame.other(),
                   doubt,
-                  tell(harm, blame, scenario, run)));
+                  tell(harm, blame, scenario, run),
+                  isOfCommittedMark(harm, run) ? run.checkedCommit() : Optional.empty()));
         }
       }
     }
+  }
+
+  /** Returns the steps of a scenario that only fail to show what their exception commits. */
+  private static Stream<Step> checkedFailures(Scenario scenario) {
+    return scenario.faults().stream()
+        .map(Fault::step)
+        .filter(step -> step != null && step.action() instanceof Step.Throws);
+  }
+
+  private static boolean isOfCommittedMark(Harm harm, Run run) {
+    return run.checkedCommit().isPresent()
+        && harm.blame().cause() == Cause.MARKED_EARLY
+        && !(harm.step().action() instanceof Step.Send);
   }
 
   private Counterexample tell(Harm harm, Blame blame, Scenario scenario, Run run) {

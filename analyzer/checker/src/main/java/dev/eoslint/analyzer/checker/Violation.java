@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.checker;
 
+import dev.eoslint.analyzer.checker.machine.CheckedCommit;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.model.Counterexample;
 import dev.eoslint.analyzer.model.Site;
@@ -19,7 +20,20 @@ public record Violation(
     Site site,
     Site other,
     Optional<Site> doubt,
-    Counterexample counterexample) {
+    Counterexample counterexample,
+    Optional<CheckedCommit> checkedCommit) {
+
+  /** Creates a violation in which no checked exception has committed a transaction. */
+  public Violation(
+      Cause cause,
+      Step step,
+      Site site,
+      Site other,
+      Optional<Site> doubt,
+      Counterexample counterexample) {
+    this(cause, step, site, other, doubt, counterexample, Optional.empty());
+  }
+
   /**
    * Returns whether a guarded step is repeated without a crash, because the call at {@code other}
    * fails.

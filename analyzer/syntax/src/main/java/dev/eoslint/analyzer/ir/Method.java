@@ -38,6 +38,21 @@ public record Method(
   /** The modifier of a method that has a {@code throws} clause. */
   public static final String THROWS = "throws";
 
+  /** Returns the modifier that records one type of a {@code throws} clause. */
+  public static String throwing(String type) {
+    return THROWS + " " + type;
+  }
+
+  /** Returns the types of its {@code throws} clause, as they are written. */
+  public List<String> thrown() {
+    String prefix = throwing("");
+    return modifiers.stream()
+        .filter(modifier -> modifier.startsWith(prefix))
+        .map(modifier -> modifier.substring(prefix.length()))
+        .sorted()
+        .toList();
+  }
+
   /** Returns whether this is a constructor. */
   public boolean isConstructor() {
     return name.equals(CONSTRUCTOR);

@@ -133,6 +133,9 @@ final class Calls {
                   steps.perform(step, new LibraryCall(op, receiver, List.of(), machine.host)));
       LibraryCall subscription = new LibraryCall(op, request, call.arguments(), machine.host);
       return machine.inOwnSection(() -> LibraryModels.call(subscription).orElse(Val.NULL));
+    } else if (step != null && step.action() instanceof Step.Throws checked) {
+      machine.routines.proxies().mayThrow(checked, step, call.argument(0));
+      return Val.NULL;
     } else if (step != null && step.action() instanceof Step.Parse parse) {
       machine.run.reached.add(step);
       steps.mayReject(step, machine.recordsOf(call.derived()), List.of(parse.exception()));

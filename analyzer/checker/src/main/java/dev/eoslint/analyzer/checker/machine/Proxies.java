@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.checker.machine;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.eoslint.analyzer.checker.library.Values;
 import dev.eoslint.analyzer.checker.program.AroundAdvice;
+import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.checker.value.Failure;
 import dev.eoslint.analyzer.checker.value.Publisher;
 import dev.eoslint.analyzer.checker.value.Thrown;
@@ -105,6 +106,7 @@ record Proxies(Machine machine) {
       result = completed(code);
     } catch (Thrown thrown) {
       own.cancelled |= rollsBack(advice, thrown.failure());
+      noteCheckedCommit(advice, own, thrown.failure());
       leave(own, outside, advice.site());
       throw thrown;
     }
@@ -112,6 +114,32 @@ record Proxies(Machine machine) {
     own.cancelled |= returned != null && rollsBack(advice, returned);
     leave(own, outside, advice.site());
     return result;
+  }
+
+  private void noteCheckedCommit(
+      AroundAdvice.Transaction advice, Transaction own, Failure failure) {
+    if (own.resource == AroundAdvice.Resource.DATABASE
+        && advice.propagation() != AroundAdvice.Propagation.SUSPEND
+        && !own.cancelled
+        && !own.doomed
+        && !failure.is(Exceptions.UNCHECKED)
+        && machine.run.checkedCommit == null) {
+      machine.run.checkedCommit =
+          new CheckedCommit(
+              advice.site(), failure.types().get(0), failure.isAnyOf(advice.noRollbackFor()));
+    }
+  }
+
+  /** Throws a checked exception if the scenario has that happen, and {@code condition} is open. */
+  void mayThrow(Step.Throws checked, Step step, Val condition) {
+    int records = machine.thread.records;
+    if (Decisions.known(condition) == null
+        && machine.thread.handlers == 0
+        && machine.strikes(
+            new Fault(Fault.Kind.THROWS, step, records, checked.exception().get(0)))) {
+      machine.log(RunEvent.Kind.FAILED, step, records, RunEvent.Detail.NONE);
+      throw new Thrown(new Failure(checked.exception(), Val.NULL));
+    }
   }
 
   /**

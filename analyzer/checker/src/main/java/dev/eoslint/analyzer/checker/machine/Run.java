@@ -50,6 +50,7 @@ public final class Run {
   final Set<Trait> traits = EnumSet.noneOf(Trait.class);
   @Nullable Site keptFailure;
   @Nullable Site failedRound;
+  @Nullable CheckedCommit checkedCommit;
   End end = End.RETURNED;
   int passed;
   long sleptMillis;
@@ -350,5 +351,10 @@ public final class Run {
   public boolean differsFrom(Run other, Step step, int records) {
     List<Object> key = List.of(step, records);
     return operands.containsKey(key) && !operands.get(key).equals(other.operands.get(key));
+  }
+
+  /** Returns the first transaction that a checked exception has committed. */
+  public Optional<CheckedCommit> checkedCommit() {
+    return Optional.ofNullable(checkedCommit);
   }
 }

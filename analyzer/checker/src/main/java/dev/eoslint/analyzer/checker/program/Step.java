@@ -36,6 +36,11 @@ public record Step(Site site, List<CallStep> path, String name, boolean lazy, Ac
         || (action instanceof Access access && access.repetition() != Repetition.READS);
   }
 
+  /** Returns whether all that it means for delivery is that it can throw. */
+  public boolean onlyFails() {
+    return action instanceof Parse || action instanceof Throws;
+  }
+
   public boolean mayHarmWhenRepeated() {
     return action instanceof Send
         || (action instanceof Unseen unseen && unseen.command())
@@ -102,6 +107,14 @@ public record Step(Site site, List<CallStep> path, String name, boolean lazy, Ac
 
   /** Reads a record's content, and throws {@code exception} for a malformed one. */
   public record Parse(String exception) implements Action {}
+
+  /**
+   * Can throw a checked exception, unless the run decides the condition that is its operand.
+   *
+   * @param exception its class and super classes
+   * @param certain false for unseen code, which may declare none
+   */
+  public record Throws(List<String> exception, boolean certain) implements Action {}
 
   /**
    * Sends a record.

@@ -61,7 +61,7 @@ final class LibraryHints {
   /** Returns whether a call makes the routine around it active (see {@code Routine.isActive}). */
   static boolean activates(Op.Call call) {
     Step step = call.step();
-    return (step != null && !(step.action() instanceof Step.Parse)) || controls(call);
+    return (step != null && !step.onlyFails()) || controls(call);
   }
 
   /** Returns whether the search needs more of a call than what flows into its result. */

@@ -65,8 +65,6 @@ final class Routines {
         open(declared.nameSite(), declared.name(), declare(declared.parameters(), scope), scope);
     byContext.put(context, routine);
     Routine outer = running.put(method, routine);
-    Op body = declared.body().map(block -> body(block, scope)).orElse(Op.NOTHING);
-    running.compute(method, (same, inner) -> outer);
     List<AroundAdvice> advice =
         frame
             .map(
@@ -74,6 +72,12 @@ final class Routines {
                     session.marks.around(
                         method, ranIn, recovery -> method(recovery, path, Optional.empty())))
             .orElseGet(List::of);
+    Op body =
+        session.checked.inMethod(
+            method,
+            advice,
+            () -> declared.body().map(block -> body(block, scope)).orElse(Op.NOTHING));
+    running.compute(method, (same, inner) -> outer);
     Routine shared = finish(routine, body, advice);
     byContext.put(context, shared);
     return shared;

@@ -28,6 +28,7 @@ final class Session {
   final Expressions expressions = new Expressions(this);
   final Names names = new Names(this);
   final Calls calls = new Calls(this);
+  final CheckedFailures checked = new CheckedFailures(this);
   final References references = new References(this);
 
   /** The declarations behind the names in the program. */

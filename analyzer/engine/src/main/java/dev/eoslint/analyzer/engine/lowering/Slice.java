@@ -151,8 +151,7 @@ final class Slice {
       Step.Check check = access.check();
       return !step.isWork() && !step.lazy() && check != null && !mayFindWrite(check);
     }
-    return step.action() instanceof Step.Parse
-        || (isGuessed(step) && parsers.contains(step.site().file()));
+    return step.onlyFails() || (isGuessed(step) && parsers.contains(step.site().file()));
   }
 
   private boolean mayFindWrite(Step.Check check) {

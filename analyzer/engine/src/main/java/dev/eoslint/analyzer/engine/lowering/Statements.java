@@ -17,7 +17,7 @@ record Statements(Session session) {
 
   Op lowerAll(List<Statement> statements, Scope scope) {
     List<Op> parts = new ArrayList<>();
-    statements.forEach(statement -> parts.add(lower(statement, scope)));
+    statements.forEach(statement -> parts.addAll(withFailures(statement, scope)));
     parts.removeIf(Op.NOTHING::equals);
     for (int index = 0; index < parts.size(); index++) {
       if (parts.get(index) instanceof Op.If choice) {
@@ -29,6 +29,15 @@ record Statements(Session session) {
   }
 
   Op lower(Statement statement, Scope scope) {
+    List<Op> parts = withFailures(statement, scope);
+    return parts.size() == 1 ? parts.get(0) : OpTrees.block(parts);
+  }
+
+  private List<Op> withFailures(Statement statement, Scope scope) {
+    return session.checked.around(statement, plain(statement, scope), scope);
+  }
+
+  private Op plain(Statement statement, Scope scope) {
     session.spend();
     if (statement instanceof Statement.Block block) {
       return lowerAll(block.statements(), scope.nested());

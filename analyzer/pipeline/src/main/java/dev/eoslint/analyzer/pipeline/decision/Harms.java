@@ -137,7 +137,12 @@ record Harms(FlowCode code, Search search, FactCollector facts) {
             .orElse(step.path()),
         loss.violation().counterexample(),
         stake,
-        loss.assumption());
+        loss.assumption(),
+        Optional.empty(),
+        loss.violation()
+            .checkedCommit()
+            .map(new CommittedMarks(code)::explain)
+            .orElse(Explanation.NONE));
   }
 
   private Kind kindOf(Loss loss, Stake stake) {

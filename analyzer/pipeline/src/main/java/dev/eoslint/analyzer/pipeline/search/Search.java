@@ -80,7 +80,8 @@ public final class Search {
                           each.site(),
                           each.other(),
                           blind,
-                          each.counterexample()));
+                          each.counterexample(),
+                          each.checkedCommit()));
     }
   }
 

@@ -251,6 +251,9 @@ record DeclarationReader(Conversion conversion) {
       Set<String> modifiers = new TreeSet<>(modifiers(callable));
       if (callable.getThrownExceptions().isNonEmpty()) {
         modifiers.add(Method.THROWS);
+        callable
+            .getThrownExceptions()
+            .forEach(type -> modifiers.add(Method.throwing(type.asString())));
       }
       return new Method(
           conversion.site(callable),

@@ -1,0 +1,3 @@
+package example.library;
+
+class Refused extends Exception {}
