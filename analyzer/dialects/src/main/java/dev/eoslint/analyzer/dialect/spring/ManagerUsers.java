@@ -44,7 +44,11 @@ record ManagerUsers(ModuleContext module, SpringBeans beans, KafkaManagers manag
         .forEach(lookup -> module.facts().addHazard(lookup.asHazard()));
   }
 
+  /** Parses no class for this where Spring Boot's manager of the database is the only one. */
   private Stream<ManagerLookup> annotations() {
+    if (managers.all().beans().size() == 1 && managers.all().relyOnBootForDatabase()) {
+      return Stream.empty();
+    }
     Transactionals transactionals = new Transactionals(module);
     return beans.typesMentioning("Transactional").stream()
         .filter(this::mayBeBean)

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.library.LikelyArtifacts;
 import dev.eoslint.analyzer.model.TransactionManagers;
+import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.List;
@@ -27,12 +28,20 @@ public record ManagerDoubts(SpringBeans beans, ModuleContext module) {
             || (declared.size() == managers.beans().size()
                 && declared.stream().map(bean -> bean.method().owner()).distinct().count() == 1);
     return oneContext
+        && !(declared.isEmpty() && isNamedInOtherLanguage())
         && Set.copyOf(names).size() == names.size()
         && declared.stream().allMatch(ManagerDoubts::isPlain)
         && beans.typesMentioning("TransactionManager").stream()
             .filter(ManagerBeans::isManager)
             .noneMatch(type -> isUnlisted(type, declared))
         && (declared.size() == managers.beans().size() || !mayExcludeBoot());
+  }
+
+  private boolean isNamedInOtherLanguage() {
+    return module.project().sources().files(FileKind.OTHER_JVM_SOURCE).stream()
+        .anyMatch(
+            file ->
+                !file.test() && module.project().contentOf(file).contains("TransactionManager"));
   }
 
   private static boolean isPlain(SpringBeans.Bean bean) {
