@@ -1,0 +1,152 @@
+package dev.eoslint.inbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.eoslint.analyzer.rule.Finding;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The call of the inbox is shown in the user's names, and only where it would cover the writes. */
+final class InboxAdviceTest {
+  private static final String MANAGER =
+      "@Configuration class Managers { @Bean @Primary org.springframework.jdbc.support.JdbcTransactionManager transactionManager(DataSource db) { return new org.springframework.jdbc.support.JdbcTransactionManager(db); } }";
+  private static final String TILL =
+      """
+      @Service class Till { FIELDS
+        public void charge(Order order) { ADD SEND }
+        public void chargeTo(String customer) { jdbc.update("UPDATE accounts SET points = points + 1 WHERE id = ?", customer); kafka.send("billed", customer); }
+        @Transactional(propagation = Propagation.REQUIRES_NEW) public void apart(Order order) { ADD }
+      }
+      """;
+
+  @TempDir private Path root;
+
+  @Test
+  void namesTheClassAndShowsItsCall() throws IOException {
+    Finding finding = findingOf("private void bill(Order order) { ADD SEND }");
+
+    assertThat(finding.fix())
+        .isEqualTo(
+            "Add the class KafkaInbox with 'eoslint inbox' (mvn eoslint:inbox, gradle eoslintInbox)."
+                + " In bill(), move the database writes into inbox.runOnce(), and then send.");
+    assertThat(codeOf(finding))
+        .isEqualTo(
+            """
+            @Autowired private KafkaInbox inbox; // a new field of Billing
+            inbox.runOnce("Billing.bill:" + order.eventId(), () -> {
+              <database writes>
+            });
+            <sends>""");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          void bill(Order order) { if (jdbc.queryForObject("SELECT credit FROM accounts", Long.class) > 0) { ADD } SEND } | String outcome = inbox.once(
+          void bill(Order order) { String outcome, inbox; try { ADD SEND } catch (Refusal low) { kafka.send("no", ""); } } | String outcome2 = inbox2.once(
+          void bill(Order order) { try { ADD SEND } catch (Refusal low) { kafka.send("no", ""); } }                 | Catch a rejection around this call
+          @Transactional public void bill(Order order) { try { ADD SEND } catch (Refusal low) { kafka.send("no", ""); } } | Return a rejection as the outcome
+          void bill(Order order) { till.charge(order); }                                          | a new field of Till
+          void bill(Order order) { till.chargeTo(order.customer()); }                             | Move the sends out of Till.chargeTo()
+          void bill(String record) { till.chargeTo(record); }                                     | Add a parameter to Billing.bill(): ConsumerRecord<?, ?> record2
+          void bill(List<Order> all) { all.forEach(order -> { ADD }); }                           | for (Order record : all) {
+          void bill(ConsumerRecords<String, Order> all) { all.forEach(in -> { Order order = in.value(); ADD }); } | record.value().eventId()
+          void bill(List<Order> all) { for (Order order : all) { ADD } }                          | For each record of the batch
+          void bill(List<String> all) { for (String id : all) { till.chargeTo(id); } }            | receive ConsumerRecords
+          """)
+  void fitsTheCallToTheListener(String listener, String part) throws IOException {
+    assertThat(codeOf(findingOf(listener))).contains(part);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          void bill(Order order) { CompletableFuture.runAsync(() -> { ADD }); }                   | on the listener's own thread
+          void bill(Order order) { till.apart(order); SEND }                                      | Inside the separate transaction of Till.apart()
+          void bill(Order order) throws Exception { db.getConnection().prepareStatement("UPDATE tills SET sum = sum + 1").executeUpdate(); } @Autowired DataSource db; | Inside the separate transaction of Billing.bill()
+          """)
+  void givesOnlyTheGoalWhereTheWritesLeaveTheTransaction(String listener, String words)
+      throws IOException {
+    Finding finding = findingOf(listener);
+
+    assertThat(finding.fix()).contains(words);
+    assertThat(finding.remedy().snippet()).isEmpty();
+  }
+
+  @Test
+  void statesThatAnUnknownLibraryMustKeepTheThread() throws IOException {
+    assertThat(
+            findingOf(
+                    "void bill(Order order) { retries.run(() -> { ADD }); } @Autowired vendor.Retries retries;")
+                .fix())
+        .endsWith("this assumes that the listener does its work on its own thread.");
+  }
+
+  @Test
+  void givesOnlyTheGoalForWritesToTwoDatabases() throws IOException {
+    Finding finding =
+        firstWriteOf(
+            new Billing(root, false)
+                .listening(
+                    "void bill(Order order) { ADD ledger.update(\"UPDATE books SET sum = sum + 1\"); } @Autowired @Qualifier(\"ledger\") JdbcTemplate ledger;",
+                    Billing.TWO_DATABASES));
+
+    assertThat(finding.fix()).startsWith("In one transaction of each database");
+    assertThat(finding.remedy().snippet()).isEmpty();
+  }
+
+  @Test
+  void statesThatAWriteOfAnUnknownDatabaseMustGoToThePrimaryOne() throws IOException {
+    Billing service =
+        new Billing(root, true).listening("void bill(Order order) { ADD }", Billing.TWO_DATABASES);
+
+    assertThat(firstWriteOf(service).fix()).endsWith("the writes go to the primary database.");
+  }
+
+  @Test
+  void givesOnlyTheGoalUnderJta() throws IOException {
+    Billing service =
+        new Billing(root, true)
+            .with("3.5.6", "", "com.atomikos:transactions-spring-boot3-starter")
+            .listening("void bill(Order order) { ADD }", "");
+
+    assertThat(firstWriteOf(service).remedy().snippet()).isEmpty();
+  }
+
+  @Test
+  void usesTheClassAndTheFieldThatExist() throws Exception {
+    Billing service = new Billing(root, false).listening("void bill(Order order) { ADD }", "");
+    service.writeInbox();
+    service.listening("void bill(Order order) { ADD } @Autowired KafkaInbox known;", "");
+
+    Finding finding = firstWriteOf(service);
+    assertThat(finding.fix())
+        .isEqualTo("In bill(), move the database writes into known.runOnce().");
+    assertThat(codeOf(finding)).startsWith("known.runOnce(");
+  }
+
+  private Finding findingOf(String listener) throws IOException {
+    return firstWriteOf(
+        new Billing(root, false).listening(listener + " @Autowired Till till;", TILL + MANAGER));
+  }
+
+  private static Finding firstWriteOf(Billing service) {
+    return service.failing().stream()
+        .filter(finding -> finding.rule().equals("external-effect-in-transaction"))
+        .filter(finding -> finding.message().startsWith("Database write"))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static String codeOf(Finding finding) {
+    return finding.remedy().snippet().orElseThrow().text();
+  }
+}

@@ -1,0 +1,192 @@
+package dev.eoslint.inbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.eoslint.analyzer.check.CheckException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The analysis accepts an inbox class for what it does, and only where it covers the work. */
+final class InboxAnalysisTest {
+  private static final String ID = "\"Billing.bill:\" + order.eventId()";
+  private static final String DECIDES =
+      "String outcome = inbox.once(ID, () -> { if (LOW) { return \"declined\"; } DEBIT return \"paid\"; }); ";
+  private static final String CHOOSES =
+      "void bill(Order order) { "
+          + DECIDES
+          + "if (outcome.equals(\"paid\")) { SEND } else { kafka.send(\"declined\", order.customer()); } }";
+  private static final String TYPES =
+      """
+      enum Status { PAID, DECLINED }
+      @Service class Till { FIELDS
+        Status charge(Order order) { if (LOW) { return Status.DECLINED; } DEBIT return Status.PAID; }
+        boolean pay(Order order) { if (LOW) { return false; } DEBIT return true; }
+        void demand(Order order) { if (LOW) { throw new Refusal(); } DEBIT }
+      }
+      """;
+
+  @TempDir private Path root;
+
+  static Stream<Arguments> safeListeners() {
+    return forBothClients(
+        CHOOSES,
+        "private void bill(Order order) { inbox.runOnce(ID, () -> { ADD }); SEND }",
+        "void bill(Order order) { " + DECIDES + "kafka.send(\"billed\", order.customer(), outcome); }",
+        "void bill(Order order) { "
+            + DECIDES
+            + "kafka.send(\"paid\".equals(outcome) ? \"paid\" : \"declined\", order.customer()); }",
+        "void bill(Order order) { "
+            + DECIDES
+            + "switch (outcome) { case \"paid\" -> { SEND } default -> kafka.send(\"declined\", \"\"); } }",
+        "void bill(Order order) { Status status = Status.valueOf(inbox.once(ID, () -> till.charge(order).name())); if (status == Status.PAID) { SEND } else { kafka.send(\"declined\", \"\"); } }",
+        "void bill(Order order) { String outcome = inbox.once(ID, () -> till.pay(order) ? \"paid\" : \"declined\"); if (outcome.equals(\"paid\")) { SEND } }",
+        "void bill(Order order) { if (Boolean.parseBoolean(inbox.once(ID, () -> String.valueOf(till.pay(order))))) { SEND } else { kafka.send(\"declined\", \"\"); } }",
+        "void bill(Order order) { try { inbox.runOnce(ID, () -> till.demand(order)); SEND } catch (Refusal low) { kafka.send(\"declined\", \"\"); } }",
+        "void bill(Order order) { String outcome = inbox.once(ID, () -> { DEBIT return UUID.randomUUID().toString(); }); kafka.send(\"billed\", outcome); }",
+        "void bill(Order order) { String outcome = inbox.once(ID, () -> { if (LOW) { return null; } DEBIT return \"paid\"; }); if (outcome != null) { SEND } }",
+        "void bill(Order order) throws IOException { inbox.runOnce(ID, () -> { ADD Files.readString(Path.of(\"rate\")); DEBIT }); SEND }",
+        "void bill(Order order) { inbox.runOnce(ID, () -> { for (String item : order.items()) { ADD } }); SEND }",
+        "void bill(Order order, ConsumerRecord<?, ?> in) { inbox.runOnce(\"Billing.bill:\" + in.topic() + \"-\" + in.partition() + \"-\" + in.offset(), () -> { ADD }); SEND }",
+        "void bill(List<Order> orders) { for (Order order : orders) { " + DECIDES + "if (outcome.equals(\"paid\")) { SEND } } }",
+        "void bill(List<Order> orders) { orders.forEach(order -> { inbox.runOnce(ID, () -> { ADD }); SEND }); }");
+  }
+
+  static Stream<Arguments> harmfulListeners() {
+    return forBothClients(
+        "void bill(Order order) { inbox.runOnce(ID, () -> { ADD SEND }); }",
+        "void bill(Order order) { inbox.runOnce(ID, () -> { DEBIT }); ADD SEND }",
+        "void bill(Order order) { inbox.runOnce(UUID.randomUUID().toString(), () -> { ADD }); SEND }",
+        "void bill(Order order) { inbox.runOnce(\"Billing.bill\", () -> { ADD }); SEND }",
+        "void bill(Order order) { if (LOW) { kafka.send(\"declined\", \"\"); return; } inbox.runOnce(ID, () -> { DEBIT }); SEND }",
+        "void bill(Order order) { boolean[] paid = {false}; inbox.runOnce(ID, () -> { DEBIT paid[0] = true; }); if (paid[0]) { SEND } }",
+        "void bill(Order order) { inbox.runOnce(ID, () -> { CompletableFuture.runAsync(() -> { ADD }); }); SEND }",
+        "void bill(Order order) { inbox.runOnce(ID, () -> apart.add(order)); SEND }",
+        "void bill(List<Order> orders) { inbox.runOnce(orders.get(0).eventId(), () -> { for (Order order : orders) { ADD } }); }");
+  }
+
+  private static Stream<Arguments> forBothClients(String... listeners) {
+    return Stream.of(listeners)
+        .flatMap(listener -> Stream.of(Arguments.of(true, listener), Arguments.of(false, listener)));
+  }
+
+  @ParameterizedTest
+  @MethodSource("safeListeners")
+  void passesWorkThatTheInboxCovers(boolean jpa, String listener) throws Exception {
+    assertThat(withInbox(jpa, listener).failing()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @MethodSource("harmfulListeners")
+  void failsWorkThatItDoesNotCover(boolean jpa, String listener) throws Exception {
+    assertThat(withInbox(jpa, listener).failing()).isNotEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          return known.get(0);                                                       | return "declined";
+          WHERE id = ?", outcome, id)                                                | WHERE id = ?", id, outcome)
+          WHERE id = ?", outcome, id)                                                | WHERE id = ?", "paid", id)
+          SET outcome = ? WHERE id = ?", outcome, id)                                | SET outcome = ? WHERE id = ?", outcome, "x" + id)
+          SET outcome = ? WHERE id = ?                                               | SET note = ? WHERE id = ?
+          transaction.execute(status -> recallOrRun(id, (Work<RuntimeException>) work)) | recallOrRun(id, (Work<RuntimeException>) work)
+          if (!known.isEmpty())                                                      | if (known.size() > 1)
+          throw (E) rolledBack.getCause();                                           | throw (E) rolledBack.getCause(); } catch (RuntimeException down) { return "declined";
+          """)
+  void failsAnInboxWithOnePartChanged(String right, String wrong) throws Exception {
+    Billing service = withInbox(false, CHOOSES);
+    String inbox = service.read(Billing.INBOX);
+    assertThat(inbox).containsOnlyOnce(right);
+    service.write(Billing.INBOX, inbox.replace(right, wrong));
+
+    assertThat(service.failing()).isNotEmpty();
+  }
+
+  @Test
+  void passesItUnderOtherNames() throws Exception {
+    Billing service = withInbox(false, CHOOSES);
+    for (String file :
+        List.of(Billing.INBOX, "src/main/java/shop/Billing.java", Billing.RESOURCES + "schema.sql")) {
+      service.write(
+          file,
+          service
+              .read(file)
+              .replace("KafkaInbox", "Ledger")
+              .replace("kafka_inbox", "slips")
+              .replace("inbox", "ledger")
+              .replace("once(", "enter("));
+    }
+
+    assertThat(service.failing()).isEmpty();
+  }
+
+  @Test
+  void passesItOnlyOnTheDatabaseOfTheWrite() throws Exception {
+    String listener =
+        "void bill(Order order) { %s SEND } @Autowired @Qualifier(\"ledger\") JdbcTemplate ledger; ";
+    String write = "ledger.update(\"UPDATE books SET sum = sum + 1 WHERE id = ?\", order.customer());";
+    Billing service =
+        new Billing(root, false).listening(listener.formatted(write), Billing.TWO_DATABASES);
+    service.writeInbox();
+    service.listening(
+        listener.formatted("inbox.runOnce(" + ID + ", () -> { " + write + " });")
+            + "@Autowired LedgerKafkaInbox inbox;",
+        Billing.TWO_DATABASES);
+    assertThat(service.failing()).isEmpty();
+
+    String file = "src/main/java/shop/LedgerKafkaInbox.java";
+    service.write(file, service.read(file).replace("@Qualifier(\"ledgerDb\") ", ""));
+    assertThat(service.failing()).isNotEmpty();
+  }
+
+  private Billing withInbox(boolean jpa, String listener) throws IOException, CheckException {
+    Billing service =
+        new Billing(root, jpa)
+            .with("3.5.6", listener.contains("orders") ? "spring.kafka.listener.type=batch" : "")
+            .listening("void bill(Order order) { ADD SEND }", "");
+    service.writeInbox();
+    String apart =
+        listener.contains("apart")
+            ? """
+              @Service class Apart { FIELDS
+                @Transactional(propagation = Propagation.REQUIRES_NEW) public void add(Order order) { ADD }
+              }
+              @Configuration class Managers { @Bean @Primary %s }
+              """
+                .formatted(
+                    jpa
+                        ? "org.springframework.orm.jpa.JpaTransactionManager transactionManager(EntityManagerFactory all) { return new org.springframework.orm.jpa.JpaTransactionManager(all); }"
+                        : "org.springframework.jdbc.support.JdbcTransactionManager transactionManager(DataSource db) { return new org.springframework.jdbc.support.JdbcTransactionManager(db); }")
+            : "";
+    return service.listening(
+        spelled(jpa, listener.replace("(ID", "(" + ID))
+            + "@Autowired KafkaInbox inbox; @Autowired Till till; "
+            + (apart.isEmpty() ? "" : "@Autowired Apart apart;"),
+        spelled(jpa, TYPES) + apart);
+  }
+
+  /** Spells the test of the credit, {@code LOW}, and its change, {@code DEBIT}. */
+  private static String spelled(boolean jpa, String code) {
+    String account = "accounts.findById(order.customer()).orElseThrow()";
+    return code.replace(
+            "LOW",
+            jpa
+                ? account + ".credit < order.price()"
+                : "jdbc.queryForObject(\"SELECT credit FROM accounts WHERE id = ?\", Long.class, order.customer()) < order.price()")
+        .replace(
+            "DEBIT",
+            jpa
+                ? "Account account = " + account + "; account.credit -= order.price(); accounts.save(account);"
+                : "jdbc.update(\"UPDATE accounts SET credit = credit - ? WHERE id = ?\", order.price(), order.customer());");
+  }
+}
