@@ -241,7 +241,7 @@
 
 - name: inserts the id in the same Spring transaction
   fixture: condition-on-status-that-stays
-  advice: store the event id under a unique key
+  page: under a unique key
   edits:
     - file: OrderListener.java
       old: 'jdbc.update("UPDATE shop SET sold = sold + 1 WHERE id = ? AND status = ''OPEN''", order.key());'
@@ -279,7 +279,7 @@
 
 - name: inserts the id without a database transaction
   fixture: condition-on-status-that-stays
-  advice: store the event id under a unique key
+  page: under a unique key
   stays: true
   edits:
     - file: OrderListener.java
@@ -292,7 +292,7 @@
 
 - name: inserts the id and writes in any case
   fixture: condition-on-status-that-stays
-  advice: store the event id under a unique key
+  page: under a unique key
   stays: true
   edits:
     - file: OrderListener.java

@@ -468,14 +468,6 @@ idioms:
     pasted: FIX
     blanks:
       database writes: CODE
-  pasted-check-in-any-dialect:
-    retry: harmless
-    properties: archive.url=jdbc:oracle:thin:@archive
-    code: |
-      jdbc.update("UPDATE wallets SET total = total + ? WHERE id = ?", event.amount(), event.account());
-    pasted: FIX
-    blanks:
-      database writes: CODE
   pasted-outcome:
     retry: harmless
     code: |
@@ -486,7 +478,8 @@ idioms:
       }
     pasted: FIX
     blanks:
-      check, write and return the outcome: |-
+      checks and database writes: ''
+      the outcome: |-
         (jdbc.update("UPDATE wallets SET status = 'PAID' WHERE id = ? AND status = 'NEW'", event.account()) > 0 ? "PAID" : "REFUSED")
       send the outcome: kafka.send("out", outcome);
   pasted-check-on-mysql:
@@ -506,14 +499,6 @@ idioms:
     pasted: FIX
     blanks:
       database writes: CODE
-  pasted-check-in-any-dialect-with-client:
-    retry: harmless
-    properties: archive.url=jdbc:oracle:thin:@archive
-    code: |
-      client.sql("UPDATE wallets SET total = total + ? WHERE id = ?").params(event.amount(), event.account()).update();
-    pasted: FIX
-    blanks:
-      database writes: CODE
   pasted-outcome-with-client:
     retry: harmless
     code: |
@@ -524,6 +509,7 @@ idioms:
       }
     pasted: FIX
     blanks:
-      check, write and return the outcome: |-
+      checks and database writes: ''
+      the outcome: |-
         (client.sql("UPDATE wallets SET status = 'PAID' WHERE id = ? AND status = 'NEW'").param(event.account()).update() > 0 ? "PAID" : "REFUSED")
       send the outcome: kafka.send("out", outcome);

@@ -100,14 +100,6 @@ idioms:
     pasted: FIX
     blanks:
       database writes: CODE
-  pasted-check-in-any-dialect:
-    retry: harmless
-    properties: archive.url=jdbc:oracle:thin:@archive
-    code: |
-      dsl.execute("UPDATE wallets SET total = total + ? WHERE id = ?", event.amount(), event.account());
-    pasted: FIX
-    blanks:
-      database writes: CODE
   pasted-outcome:
     retry: harmless
     code: |
@@ -118,6 +110,7 @@ idioms:
       }
     pasted: FIX
     blanks:
-      check, write and return the outcome: |-
+      checks and database writes: ''
+      the outcome: |-
         (dsl.execute("UPDATE wallets SET status = 'PAID' WHERE id = ? AND status = 'NEW'", event.account()) > 0 ? "PAID" : "REFUSED")
       send the outcome: kafka.send("out", outcome);

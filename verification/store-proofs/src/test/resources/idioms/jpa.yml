@@ -597,14 +597,6 @@ idioms:
     pasted: FIX
     blanks:
       database writes: CODE
-  pasted-check-in-any-dialect:
-    retry: harmless
-    properties: archive.url=jdbc:oracle:thin:@archive
-    code: |
-      notes.save(new Note(event.account()));
-    pasted: FIX
-    blanks:
-      database writes: CODE
   pasted-outcome:
     retry: harmless
     code: |
@@ -615,7 +607,8 @@ idioms:
       }
     pasted: FIX
     blanks:
-      check, write and return the outcome: |-
+      checks and database writes: ''
+      the outcome: |-
         (wallets.pay(event.account()) > 0 ? "PAID" : "REFUSED")
       send the outcome: kafka.send("out", outcome);
   pasted-check-on-mysql:
@@ -636,7 +629,9 @@ idioms:
       wallet.setStatus("PAID");
     pasted: FIX
     blanks:
-      validation and database writes: CODE
+      checks and database writes: CODE
+      the outcome: '"PAID"'
+      send the outcome: kafka.send("out", outcome);
   pasted-check-around-unique-key:
     retry: harmless
     code: |

@@ -18,6 +18,7 @@ final class InboxAdviceTest {
       """
       @Service class Till { FIELDS
         public void charge(Order order) { ADD SEND }
+        public boolean pay(Order order) { ADD return order.price() > 0; }
         public void chargeTo(String customer) { jdbc.update("UPDATE accounts SET points = points + 1 WHERE id = ?", customer); kafka.send("billed", customer); }
         @Transactional(propagation = Propagation.REQUIRES_NEW) public void apart(Order order) { ADD }
       }
@@ -52,6 +53,7 @@ final class InboxAdviceTest {
           void bill(Order order) { String outcome, inbox; try { ADD SEND } catch (Refusal low) { kafka.send("no", ""); } } | String outcome2 = inbox2.once(
           void bill(Order order) { try { ADD SEND } catch (Refusal low) { kafka.send("no", ""); } }                 | Catch a rejection around this call
           @Transactional public void bill(Order order) { try { ADD SEND } catch (Refusal low) { kafka.send("no", ""); } } | Return a rejection as the outcome
+          void bill(Order order) { if (till.pay(order)) { SEND } }                                | String outcome = inbox.once(
           void bill(Order order) { till.charge(order); }                                          | a new field of Till
           void bill(Order order) { till.chargeTo(order.customer()); }                             | Move the sends out of Till.chargeTo()
           void bill(String record) { till.chargeTo(record); }                                     | Add a parameter to Billing.bill(): ConsumerRecord<?, ?> record2
@@ -109,6 +111,33 @@ final class InboxAdviceTest {
         new Billing(root, true).listening("void bill(Order order) { ADD }", Billing.TWO_DATABASES);
 
     assertThat(firstWriteOf(service).fix()).endsWith("the writes go to the primary database.");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          basePackages = "shop"             | private LedgerKafkaInbox inbox
+          basePackageClasses = Invoice.class | In one transaction of
+          """)
+  void followsRepositoriesToTheirFactoryOrGivesNoCode(String scope, String part)
+      throws IOException {
+    String factory =
+        """
+        @Configuration @org.springframework.data.jpa.repository.config.EnableJpaRepositories(%s, entityManagerFactoryRef = "books")
+        class Ledger {
+          @Bean LocalContainerEntityManagerFactoryBean books(@Qualifier("ledgerDb") DataSource db) { return null; }
+        }
+        """;
+    Finding finding =
+        firstWriteOf(
+            new Billing(root, true)
+                .listening(
+                    "void bill(Order order) { ADD }",
+                    Billing.TWO_DATABASES + factory.formatted(scope)));
+
+    assertThat(finding.fix() + finding.remedy().snippet()).contains(part);
   }
 
   @Test

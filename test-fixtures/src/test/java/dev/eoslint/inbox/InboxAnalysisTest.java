@@ -39,7 +39,9 @@ final class InboxAnalysisTest {
     return forBothClients(
         CHOOSES,
         "private void bill(Order order) { inbox.runOnce(ID, () -> { ADD }); SEND }",
-        "void bill(Order order) { " + DECIDES + "kafka.send(\"billed\", order.customer(), outcome); }",
+        "void bill(Order order) { "
+            + DECIDES
+            + "kafka.send(\"billed\", order.customer(), outcome); }",
         "void bill(Order order) { "
             + DECIDES
             + "kafka.send(\"paid\".equals(outcome) ? \"paid\" : \"declined\", order.customer()); }",
@@ -52,10 +54,14 @@ final class InboxAnalysisTest {
         "void bill(Order order) { try { inbox.runOnce(ID, () -> till.demand(order)); SEND } catch (Refusal low) { kafka.send(\"declined\", \"\"); } }",
         "void bill(Order order) { String outcome = inbox.once(ID, () -> { DEBIT return UUID.randomUUID().toString(); }); kafka.send(\"billed\", outcome); }",
         "void bill(Order order) { String outcome = inbox.once(ID, () -> { if (LOW) { return null; } DEBIT return \"paid\"; }); if (outcome != null) { SEND } }",
+        "void bill(Order order) { inbox.runOnce(ID, () -> { ADD }); inbox.runOnce(\"Billing.debit:\" + order.eventId(), () -> { DEBIT }); SEND }",
+        "void bill(Order order) { try { inbox.runOnce(ID, () -> till.demand(order)); SEND } catch (Refusal low) { inbox.runOnce(\"Billing.refuse:\" + order.eventId(), () -> { ADD }); kafka.send(\"declined\", \"\"); } }",
         "void bill(Order order) throws IOException { inbox.runOnce(ID, () -> { ADD Files.readString(Path.of(\"rate\")); DEBIT }); SEND }",
         "void bill(Order order) { inbox.runOnce(ID, () -> { for (String item : order.items()) { ADD } }); SEND }",
         "void bill(Order order, ConsumerRecord<?, ?> in) { inbox.runOnce(\"Billing.bill:\" + in.topic() + \"-\" + in.partition() + \"-\" + in.offset(), () -> { ADD }); SEND }",
-        "void bill(List<Order> orders) { for (Order order : orders) { " + DECIDES + "if (outcome.equals(\"paid\")) { SEND } } }",
+        "void bill(List<Order> orders) { for (Order order : orders) { "
+            + DECIDES
+            + "if (outcome.equals(\"paid\")) { SEND } } }",
         "void bill(List<Order> orders) { orders.forEach(order -> { inbox.runOnce(ID, () -> { ADD }); SEND }); }");
   }
 
@@ -63,6 +69,7 @@ final class InboxAnalysisTest {
     return forBothClients(
         "void bill(Order order) { inbox.runOnce(ID, () -> { ADD SEND }); }",
         "void bill(Order order) { inbox.runOnce(ID, () -> { DEBIT }); ADD SEND }",
+        "void bill(Order order) { inbox.runOnce(ID, () -> { DEBIT }); inbox.runOnce(ID, () -> { ADD }); SEND }",
         "void bill(Order order) { inbox.runOnce(UUID.randomUUID().toString(), () -> { ADD }); SEND }",
         "void bill(Order order) { inbox.runOnce(\"Billing.bill\", () -> { ADD }); SEND }",
         "void bill(Order order) { if (LOW) { kafka.send(\"declined\", \"\"); return; } inbox.runOnce(ID, () -> { DEBIT }); SEND }",
@@ -74,7 +81,8 @@ final class InboxAnalysisTest {
 
   private static Stream<Arguments> forBothClients(String... listeners) {
     return Stream.of(listeners)
-        .flatMap(listener -> Stream.of(Arguments.of(true, listener), Arguments.of(false, listener)));
+        .flatMap(
+            listener -> Stream.of(Arguments.of(true, listener), Arguments.of(false, listener)));
   }
 
   @ParameterizedTest
@@ -116,7 +124,8 @@ final class InboxAnalysisTest {
   void passesItUnderOtherNames() throws Exception {
     Billing service = withInbox(false, CHOOSES);
     for (String file :
-        List.of(Billing.INBOX, "src/main/java/shop/Billing.java", Billing.RESOURCES + "schema.sql")) {
+        List.of(
+            Billing.INBOX, "src/main/java/shop/Billing.java", Billing.RESOURCES + "schema.sql")) {
       service.write(
           file,
           service
@@ -134,7 +143,8 @@ final class InboxAnalysisTest {
   void passesItOnlyOnTheDatabaseOfTheWrite() throws Exception {
     String listener =
         "void bill(Order order) { %s SEND } @Autowired @Qualifier(\"ledger\") JdbcTemplate ledger; ";
-    String write = "ledger.update(\"UPDATE books SET sum = sum + 1 WHERE id = ?\", order.customer());";
+    String write =
+        "ledger.update(\"UPDATE books SET sum = sum + 1 WHERE id = ?\", order.customer());";
     Billing service =
         new Billing(root, false).listening(listener.formatted(write), Billing.TWO_DATABASES);
     service.writeInbox();
@@ -186,7 +196,9 @@ final class InboxAnalysisTest {
         .replace(
             "DEBIT",
             jpa
-                ? "Account account = " + account + "; account.credit -= order.price(); accounts.save(account);"
+                ? "Account account = "
+                    + account
+                    + "; account.credit -= order.price(); accounts.save(account);"
                 : "jdbc.update(\"UPDATE accounts SET credit = credit - ? WHERE id = ?\", order.price(), order.customer());");
   }
 }

@@ -70,7 +70,7 @@ public final class DuplicateCheckSkipsSend implements Rule {
                     && (harm.kind() == ProvenHarm.Kind.RETRY_THROWS
                         || harm.kind() == ProvenHarm.Kind.OTHER_OUTCOME))
         .findFirst()
-        .flatMap(harm -> inboxAt(harm, application).map(InboxAdvice::forOutcome))
+        .flatMap(harm -> inboxAt(harm, application).map(InboxAdvice::forListener))
         .map(advice -> advice.addTo(problem))
         .orElse(problem);
   }
@@ -157,7 +157,7 @@ public final class DuplicateCheckSkipsSend implements Rule {
     String goal =
         "Skip only the writes for a known record, and send on every delivery. If the send reports an outcome, send the stored one.";
     return inboxAt(harm, application)
-        .map(inbox -> inbox.forSkippedSend(goal))
+        .map(inbox -> inbox.orElse(goal))
         .orElseGet(() -> Advice.of(goal))
         .addTo(
             problem(send)

@@ -1,6 +1,6 @@
 package dev.eoslint.rules.effect;
 
-import dev.eoslint.analyzer.model.Cure;
+import dev.eoslint.analyzer.model.Claim;
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.FailureDomain;
@@ -34,21 +34,26 @@ record InboxAdvice(EventKey key, KafkaApplication application) {
               "Make this write in the transaction that stores the record as processed. If a repeat is safe, as for a count of attempts, declare that in .eoslint.yml.")
           .showing(Optional.of(SettingsEntry.snippetOf(write)));
     }
-    return wrapping(publishesOtherOutcome() || sendsAfterRequest())
-        .under(key.cause("has no duplicate check that covers its database writes"));
+    return forListener().under(key.cause("has no duplicate check that covers its database writes"));
   }
 
-  /** Returns the advice for a listener whose retry throws, or sends something else. */
-  Advice forOutcome() {
-    return wrapping(/* needsOutcome= */ true);
+  /** Returns the advice for all database work of the listener, which each of its findings gets. */
+  Advice forListener() {
+    return orElse(goal(needsOutcome()));
   }
 
-  /**
-   * Returns the advice for a duplicate check that also skips a send. The check stays, since it
-   * knows the records from before the change.
-   */
-  Advice forSkippedSend(String goal) {
-    return Advice.choose(cures("duplicate check and database writes", true), goal);
+  /** Returns the call of the inbox class, or {@code goal} where that would not cover the writes. */
+  Advice orElse(String goal) {
+    boolean outcome = needsOutcome();
+    return Advice.choose(
+        inbox().stream()
+            .map(
+                call ->
+                    new InboxCode(
+                            call, key, outcome ? Optional.of(call.outcome()) : Optional.empty())
+                        .cure(remarks(call)))
+            .toList(),
+        goal);
   }
 
   /** Returns the advice for a call that no receiver deduplicates, such as a mail. */
@@ -62,31 +67,34 @@ record InboxAdvice(EventKey key, KafkaApplication application) {
             .anyMatch(
                 harm ->
                     harm.kind() == ProvenHarm.Kind.SWALLOWED && harm.work().equals(call.site()));
-    return Advice.of(
-            text
-                + (swallowed
-                    ? " Rethrow its failure, or the call is lost."
-                    : " " + key.choice(call)))
+    String next =
+        dropsFailedRecords()
+            ? "Add a back-off and a dead-letter topic, or a long outage drops the record."
+            : key.choice(call);
+    return Advice.of(text + " " + (swallowed ? "Rethrow its failure, or the call is lost." : next))
         .under(key.cause("repeats %s in a retry".formatted(call.kind().phrase())));
+  }
+
+  /**
+   * Returns whether a failed call is not tried for long. A transactional container has a finding
+   * for that.
+   */
+  private boolean dropsFailedRecords() {
+    return key.flow().stream()
+        .filter(flow -> !flow.commitsInTransaction())
+        .flatMap(flow -> flow.claims().stream())
+        .anyMatch(claim -> claim.fact() == Claim.Failure.RETRIED_THEN_SKIPPED);
   }
 
   private Optional<InboxCall> inbox() {
     return key.context().database().flatMap(FixContext.Database::inbox);
   }
 
-  private Advice wrapping(boolean needsOutcome) {
-    boolean outcome = needsOutcome || inbox().filter(InboxCall::decidesSends).isPresent();
-    return Advice.choose(
-        cures(outcome ? "checks and database writes" : "database writes", outcome), goal(outcome));
-  }
-
-  private List<Cure> cures(String work, boolean outcome) {
-    return inbox().stream()
-        .map(
-            call ->
-                new InboxCode(call, key, outcome ? Optional.of(call.outcome()) : Optional.empty())
-                    .cure(work, remarks(call)))
-        .toList();
+  private boolean needsOutcome() {
+    return inbox().filter(InboxCall::decidesSends).isPresent()
+        || sendsAfterRequest()
+        || suffers(ProvenHarm.Kind.OTHER_OUTCOME)
+        || (key.sends() && suffers(ProvenHarm.Kind.RETRY_THROWS));
   }
 
   /** Returns what to achieve where the inbox class would not cover the writes. */
@@ -123,6 +131,10 @@ record InboxAdvice(EventKey key, KafkaApplication application) {
           call.joins()
               ? "Return a rejection as the outcome: an exception rolls the whole transaction back"
               : "Catch a rejection around this call, not in the lambda, so that it undoes the writes");
+    }
+    if (suffers(ProvenHarm.Kind.SEND_SKIPPED) && !call.field().exists()) {
+      remarks.add(
+          "Move your own duplicate check into the lambda too: it knows the earlier records");
     }
     if (sendsAfterRequest()) {
       remarks.add("Let a request's timeout fail the record: the request may have succeeded");
@@ -198,10 +210,10 @@ record InboxAdvice(EventKey key, KafkaApplication application) {
         .anyMatch(each -> each.form() == Suspect.Form.CATCH_BLOCK);
   }
 
-  private boolean publishesOtherOutcome() {
+  private boolean suffers(ProvenHarm.Kind kind) {
     return application
         .hazards(ProvenHarm.class)
-        .filter(harm -> harm.kind() == ProvenHarm.Kind.OTHER_OUTCOME)
+        .filter(harm -> harm.kind() == kind)
         .anyMatch(
             harm ->
                 key.flow()

@@ -16,13 +16,9 @@ import java.util.Optional;
  */
 record InboxCode(InboxCall call, EventKey key, Optional<String> outcome) {
 
-  /**
-   * Returns the cure.
-   *
-   * @param work what goes into the call, as a plural noun
-   * @param remarks comments that follow the code
-   */
-  Cure cure(String work, List<String> remarks) {
+  /** Returns the cure, with these remarks as comments after its code. */
+  Cure cure(List<String> remarks) {
+    String work = outcome.isPresent() ? "checks and database writes" : "database writes";
     String adding =
         call.type().exists()
             ? ""

@@ -2,12 +2,18 @@ package dev.eoslint.stores;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.eoslint.analyzer.check.CheckException;
+import dev.eoslint.analyzer.fixer.InboxWriter;
 import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.analyzer.source.Progress;
 import dev.eoslint.rules.BuiltInRules;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,15 +26,12 @@ import java.util.regex.Pattern;
  */
 final class PastedFix {
   private static final Linter LINTER = new Linter(BuiltInRules.ruleSet());
-  private static final Pattern NEEDS =
-      Pattern.compile(
-          "// Needs: (?:@Autowired (\\w+) (\\w+); )?(CREATE .*)\\n(?:// Needs: (@Bean .*)\\n)?");
-  private static final Pattern MANAGER = Pattern.compile("@Transactional\\(\"(\\w+)\"\\)");
+  private static final Pattern FIELD = Pattern.compile("@Autowired private (\\w+) (\\w+);.*\\n");
 
   private PastedFix() {}
 
   /** Returns the parts of the repaired listener. */
-  static Parts appliedTo(Project harmful) {
+  static Parts appliedTo(Project harmful) throws IOException {
     Parts parts = harmful.parts();
     Finding finding =
         LINTER
@@ -45,20 +48,14 @@ final class PastedFix {
             .orElseThrow(() -> new AssertionError("No code in " + finding))
             .text();
     Map<String, Object> changes = new HashMap<>();
-    Matcher needs = NEEDS.matcher(code);
-    if (needs.lookingAt()) {
+    Matcher field = FIELD.matcher(code);
+    if (field.lookingAt()) {
       Map<String, String> fields = parts.table("fields");
-      if (needs.group(1) != null) {
-        fields.put(needs.group(2), needs.group(1));
-      }
-      if (needs.group(4) != null) {
-        changes.put("beans", needs.group(4));
-      }
+      fields.put(field.group(2), field.group(1));
       changes.put("fields", fields);
-      changes.put("schema", parts.text("schema") + needs.group(3) + ";");
-      code = code.substring(needs.end());
+      changes.put("schema", schemaWithInbox(harmful));
+      code = code.substring(field.end()).replace("\n<sends>", "");
     }
-    MANAGER.matcher(finding.fix()).results().forEach(name -> changes.put("manager", name.group(1)));
     for (Map.Entry<String, String> blank : parts.table("blanks").entrySet()) {
       assertThat(code).contains("<" + blank.getKey() + ">");
       code = code.replace("<" + blank.getKey() + ">", blank.getValue());
@@ -66,5 +63,19 @@ final class PastedFix {
     changes.put(
         "code", parts.text("pasted").replace("FIX", code).replace("CODE", parts.text("code")));
     return parts.with(changes);
+  }
+
+  /** Has the inbox class written, and returns the schema with its table. */
+  private static String schemaWithInbox(Project project) throws IOException {
+    try {
+      LintRequest request =
+          new LintRequest(project.root(), List.of(project.root()), LintSettings.defaults());
+      assertThat(new InboxWriter(LINTER, request, file -> true).write(Progress.NONE).failures())
+          .isEmpty();
+    } catch (CheckException unusable) {
+      throw new AssertionError(unusable);
+    }
+    Path script = project.resources().resolve("schema.sql");
+    return Files.exists(script) ? Files.readString(script) : "";
   }
 }

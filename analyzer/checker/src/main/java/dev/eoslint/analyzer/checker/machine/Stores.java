@@ -35,6 +35,11 @@ final class Stores {
 
   private final Map<Durable.Key, Set<Insertion>> insertedInDelivery = new HashMap<>();
   private final Set<Step> deletedInDelivery = new HashSet<>();
+  private final Set<Step> guardedInDelivery = new HashSet<>();
+
+  /** The records that a duplicate check has been asked about since their delivery. */
+  private int checkedInDelivery;
+
   private Val requestKey = Val.NULL;
 
   Stores(Machine machine) {
@@ -88,6 +93,9 @@ final class Stores {
       return new Response(false, all);
     }
     Data operands = all.withRecords(records);
+    if (access.check() != null && access.check().guards()) {
+      checkedInDelivery |= records;
+    }
     Optional<Val> marks = machine.lookups.marksAmong(access, step, call, seenBy(transaction));
     if (marks.isPresent()) {
       return marks.get();
@@ -224,6 +232,9 @@ final class Stores {
         && Integer.bitCount(operands.records()) > 1) {
       machine.doubt(step.site(), Run.Doubt.KEY_OF_BATCH);
     }
+    if (access.repetition() == Step.Repetition.ADDS && isGuardedByOtherRecord(step, operands)) {
+      machine.doubt(step.site(), Run.Doubt.KEY_OF_BATCH);
+    }
     requestKey = Val.NULL;
     if (transaction.isPresent()) {
       changes.forEach(transaction.get()::add);
@@ -234,6 +245,17 @@ final class Stores {
       RowOperands.rounds(operands, rows)
           .forEach(records -> machine.done(step, records, machine.thread.handlers > 0));
     }
+  }
+
+  /**
+   * Returns whether a write that has followed the duplicate check of one record is also made for a
+   * record of the batch that has had none.
+   */
+  private boolean isGuardedByOtherRecord(Step write, Data operands) {
+    if ((operands.records() & checkedInDelivery) != 0) {
+      guardedInDelivery.add(write);
+    }
+    return guardedInDelivery.contains(write) && (operands.records() & ~checkedInDelivery) != 0;
   }
 
   /**
@@ -352,6 +374,8 @@ final class Stores {
   }
 
   void noteDelivery(int records) {
+    checkedInDelivery &= ~records;
+    guardedInDelivery.clear();
     deletedInDelivery.clear();
     insertedInDelivery.keySet().removeIf(key -> (records & (1 << key.record())) != 0);
   }

@@ -12,6 +12,7 @@ import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.facts.CallMeanings.Place;
 import dev.eoslint.analyzer.facts.DatabaseBeans;
 import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.Variable;
@@ -39,6 +40,18 @@ final class Databases implements CallObserver {
       Set.of(
           "org.springframework.jdbc.core.JdbcTemplate",
           "org.springframework.jdbc.core.namedparam.NamedParameterJdbcTemplate");
+
+  private static final List<String> SCANS =
+      List.of("EnableJpaRepositories", "EnableJdbcRepositories", "MapperScan");
+
+  /** The members by which a scan names a bean of its database. */
+  private static final List<String> REFERENCES =
+      List.of(
+          "entityManagerFactoryRef",
+          "jdbcOperationsRef",
+          "sqlSessionFactoryRef",
+          "sqlSessionTemplateRef",
+          "transactionManagerRef");
 
   /** The ends of the names of what leads to a database, as a field or a parameter. */
   private static final List<String> ACCESSES =
@@ -130,24 +143,48 @@ final class Databases implements CallObserver {
             .filter(other -> called.contains(other.method().declaration().name())));
   }
 
+  /** Returns the database of the repositories or mappers under each package. */
   private Map<String, String> findRepositories() {
     Map<String, String> found = new LinkedHashMap<>();
-    for (var type : beans.typesMentioning("EnableJpaRepositories")) {
-      type.declaration()
-          .annotation("EnableJpaRepositories")
-          .ifPresent(
-              enabled -> {
-                Optional<AnnotationValue> manager =
-                    AnnotationValue.of(enabled, "transactionManagerRef", type);
-                Stream.of("value", "basePackages")
-                    .flatMap(member -> AnnotationValue.of(enabled, member, type).stream())
-                    .flatMap(value -> value.elements().stream())
-                    .flatMap(value -> value.text().stream())
-                    .filter(base -> manager.isPresent())
-                    .forEach(base -> found.put(base + ".", ofManager(manager)));
-              });
+    for (String scan : SCANS) {
+      for (TypeSymbol type : beans.typesMentioning(scan)) {
+        type.declaration()
+            .annotation(scan)
+            .ifPresent(
+                annotation ->
+                    ofScan(annotation, type)
+                        .ifPresent(
+                            database ->
+                                packagesOf(annotation, type)
+                                    .forEach(base -> found.put(base + ".", database))));
+      }
     }
     return found;
+  }
+
+  private Optional<String> ofScan(Annotation scan, TypeSymbol owner) {
+    return REFERENCES.stream()
+        .flatMap(member -> AnnotationValue.of(scan, member, owner).stream())
+        .flatMap(name -> name.text().stream())
+        .flatMap(name -> SpringBeans.unique(beans.named(name)).stream())
+        .flatMap(bean -> of(bean, LONGEST_CHAIN).stream())
+        .findFirst();
+  }
+
+  /** Returns the packages that a scan names by their text, or else that of its class. */
+  private static List<String> packagesOf(Annotation scan, TypeSymbol owner) {
+    if (Stream.of("includeFilters", "excludeFilters", "annotationClass", "basePackageClasses")
+        .anyMatch(member -> scan.member(member).isPresent())) {
+      return List.of();
+    }
+    List<AnnotationValue> named =
+        Stream.of("value", "basePackages")
+            .flatMap(member -> AnnotationValue.of(scan, member, owner).stream())
+            .flatMap(value -> value.elements().stream())
+            .toList();
+    return named.isEmpty()
+        ? List.of(owner.file().packageName())
+        : named.stream().flatMap(value -> value.text().stream()).toList();
   }
 
   @Override

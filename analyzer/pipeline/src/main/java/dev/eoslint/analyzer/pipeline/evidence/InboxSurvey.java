@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.pipeline.evidence;
 
 import dev.eoslint.analyzer.checker.program.AroundAdvice.Propagation;
+import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.dialect.effect.call.StoreSetup;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.facts.CallMeanings;
@@ -23,6 +24,7 @@ import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -112,20 +114,32 @@ record InboxSurvey(FlowCode code, EventIds ids, List<Event> work, Event access) 
     return work.stream().filter(Event::isSend);
   }
 
-  /** Returns the calls that lead to each access, also to a change that dirty checking writes. */
+  /**
+   * Returns the calls that lead to each access, also to a lookup and to a change that dirty
+   * checking writes, which make no event.
+   */
   private Stream<List<Site>> waysToDatabase() {
     return Stream.concat(
         relational().map(InboxSurvey::wayTo),
-        meanings()
-            .accesses()
-            .filter(
-                place -> meanings().writeAt(place).filter(write -> write.bySetter()).isPresent())
-            .map(
-                place ->
-                    Stream.concat(
-                            place.path().stream().map(CallStep::site), Stream.of(place.site()))
-                        .toList())
-            .filter(way -> passes(way, ids.entry())));
+        waysTo(
+            place ->
+                Stream.concat(
+                        meanings().writeAt(place).map(Step.Write::store).stream(),
+                        meanings().checkAt(place).map(Step.Check::store).stream())
+                    .anyMatch(
+                        store -> store.startsWith(FailureDomain.RELATIONAL_DATABASE.name()))));
+  }
+
+  /** Returns the calls that lead from the listener to each of these accesses of a store. */
+  private Stream<List<Site>> waysTo(Predicate<Place> wanted) {
+    return meanings()
+        .accesses()
+        .filter(wanted)
+        .map(
+            place ->
+                Stream.concat(place.path().stream().map(CallStep::site), Stream.of(place.site()))
+                    .toList())
+        .filter(way -> passes(way, ids.entry()));
   }
 
   private static List<Site> wayTo(Event event) {
@@ -173,32 +187,25 @@ record InboxSurvey(FlowCode code, EventIds ids, List<Event> work, Event access) 
 
   /**
    * Returns whether the listener sends, and may learn something from the database first: from a
-   * query, a result, or an entity that gets its id.
+   * query, a result, an exception, or an entity that gets its id.
    */
   private boolean sendsMayDependOnDatabase() {
     return sends().findAny().isPresent()
         && (relational().findAny().isEmpty()
             || relational().anyMatch(InboxSurvey::tellsSomething)
-            || sends().anyMatch(send -> sharesCondition(send)));
+            || waysTo(place -> meanings().checkAt(place).isPresent()).findAny().isPresent()
+            || sends()
+                .map(Event::frame)
+                .anyMatch(frame -> frame.handlesException() || !frame.conditions().isEmpty()));
   }
 
   private static boolean tellsSomething(Event access) {
     Effect effect = effectOf(access);
     return effect.repetition() == Effect.Repetition.READS_ONLY
-        || !Syntax.isDropped(access.site(), access.frame())
+        || !wayTo(access).stream().allMatch(call -> Syntax.isDropped(call, access.frame()))
         || (effect.kind() == EffectKind.ENTITY
             && !Syntax.argumentsAt(access.site(), access.frame())
                 .allMatch(Expression.Creation.class::isInstance));
-  }
-
-  /** Returns whether a send reports a failure, or lies in a branch with a write. */
-  private boolean sharesCondition(Event send) {
-    return send.frame().handlesException()
-        || writes()
-            .anyMatch(
-                write ->
-                    write.frame().conditions().stream()
-                        .anyMatch(send.frame().conditions()::contains));
   }
 
   /** Returns the methods that {@code host} calls for a write, and that also make a send. */
@@ -278,8 +285,16 @@ record InboxSurvey(FlowCode code, EventIds ids, List<Event> work, Event access) 
     } else if (chosen.isEmpty() || databases.stream().filter(each -> !each.isEmpty()).count() > 1) {
       return Answer.FAILS;
     } else if (databases.isEmpty() || databases.contains("")) {
-      return chosen.get().primary() ? Answer.UNKNOWN : Answer.FAILS;
+      return chosen.get().primary() && !hasOwnClients() ? Answer.UNKNOWN : Answer.FAILS;
     }
     return Answer.HOLDS;
+  }
+
+  /** Returns whether repositories or mappers may be set up for another database than Boot's. */
+  private boolean hasOwnClients() {
+    return ids.entry()
+        .owner()
+        .project()
+        .mentions("entityManagerFactoryRef", "jdbcOperationsRef", "SqlSessionFactory");
   }
 }

@@ -320,7 +320,8 @@ public final class Draft {
     return Stream.concat(get(WHOLE_NAME).stream(), identity().stream()).toList();
   }
 
-  static Optional<String> prefixOf(AbstractValue name) {
+  /** Returns the constant that a text is, or starts with. */
+  public static Optional<String> prefixOf(AbstractValue name) {
     return name.asValue() instanceof Value.Composite composite
         ? composite.parts().get(0).text()
         : name.text();

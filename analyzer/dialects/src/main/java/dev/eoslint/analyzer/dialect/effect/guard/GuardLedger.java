@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.dialect.effect.guard;
 import dev.eoslint.analyzer.dialect.effect.origin.CallerValues;
 import dev.eoslint.analyzer.dialect.effect.origin.Origin;
 import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.State;
@@ -158,6 +159,14 @@ public final class GuardLedger {
             && check.kind() == Check.Kind.LOOKUP
             && new CallerValues(call.frame()).areKeyOf(call.site()))) {
       untraced.add(new Place(check.site(), check.path()));
+    }
+  }
+
+  /** Records the parameters of a query that takes no arguments, of which one must be its key. */
+  void addParameters(List<AbstractValue> parameters, Invocation query) {
+    if (!parameters.isEmpty()
+        && !ValueOrigins.ofAll(parameters, query.state()).parts().contains(Origin.RECORD)) {
+      untraced.add(Place.of(query.site(), query.frame()));
     }
   }
 

@@ -16,6 +16,7 @@ import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.EntityChange;
 import dev.eoslint.analyzer.model.Site;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -29,6 +30,7 @@ public final class StoreLog implements CallObserver {
   private final FactCollector facts;
   private final GuardLedger ledger;
   private final StoreNames names = new StoreNames();
+  private final KeySpaces keySpaces = new KeySpaces();
 
   public StoreLog(FactCollector facts, GuardLedger ledger) {
     this.facts = facts;
@@ -61,6 +63,20 @@ public final class StoreLog implements CallObserver {
           .semantics(StoreLog.class)
           .forEach(log -> log.add(check, returned, result, call));
     }
+  }
+
+  /** Says which parameters earlier calls have bound to the query that {@code call} runs. */
+  public static void asksWith(List<AbstractValue> parameters, Invocation call) {
+    call.engine()
+        .semantics(StoreLog.class)
+        .forEach(log -> log.ledger.addParameters(parameters, call));
+  }
+
+  /** Says with which constants the keys of a statement start, by column, before it is logged. */
+  public static void prefixesKeys(Store store, Map<String, String> prefixes, Invocation call) {
+    call.engine()
+        .semantics(StoreLog.class)
+        .forEach(log -> log.keySpaces.add(store, Place.of(call.site(), call.frame()), prefixes));
   }
 
   /** Says that {@code call} changes a store. */
@@ -148,7 +164,7 @@ public final class StoreLog implements CallObserver {
   }
 
   private void add(Check check, String returned, AbstractValue result, Invocation call) {
-    names.add(check.store());
+    Supplier<String> store = nameOf(check.store(), call);
     ledger.addCheck(check, call);
     boolean scalar =
         Guess.SCALAR_RESULT_METHOD.matches(call.method())
@@ -165,7 +181,7 @@ public final class StoreLog implements CallObserver {
                 ? Optional.empty()
                 : Optional.of(
                     new Step.Check(
-                        names.of(check.store()),
+                        store.get(),
                         check.kind() == Check.Kind.CLAIM || check.kind() == Check.Kind.UNTRACKED,
                         check.kind() == Check.Kind.STATE_LOOKUP,
                         scalar,
@@ -190,12 +206,20 @@ public final class StoreLog implements CallObserver {
 
   private void add(
       Store store, Step.Change change, boolean bySetter, WriteDetails details, Invocation call) {
-    names.add(store);
+    Supplier<String> name = nameOf(store, call);
     facts
         .trace()
         .meanings()
         .writes(
             Place.of(call.site(), call.frame()),
-            () -> new Step.Write(names.of(store), change, bySetter, details));
+            () -> new Step.Write(name.get(), change, bySetter, details));
+  }
+
+  /** Returns the name of the store of a call, which is only known once all code has run. */
+  private Supplier<String> nameOf(Store store, Invocation call) {
+    Place place = Place.of(call.site(), call.frame());
+    names.add(store);
+    keySpaces.add(store, place, Map.of());
+    return () -> names.of(store) + keySpaces.suffixOf(store, place);
   }
 }

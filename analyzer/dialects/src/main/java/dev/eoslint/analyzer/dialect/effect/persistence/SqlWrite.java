@@ -36,6 +36,7 @@ import dev.eoslint.analyzer.dialect.effect.sql.UpdatedValues;
 import dev.eoslint.analyzer.dialect.effect.sql.UpsertBranch;
 import dev.eoslint.analyzer.dialect.effect.sql.WhereClause;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.domain.Scalars;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
@@ -46,6 +47,7 @@ import dev.eoslint.analyzer.model.FailureDomain;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.Value;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -154,6 +156,7 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
       AbstractValue result,
       EffectReporter reporter,
       Invocation invocation) {
+    StoreLog.prefixesKeys(Store.of(domain, table()), prefixes(invocation.state()), invocation);
     if (shape.drawsFromSequence()) {
       return Label.GENERATED.on(result, invocation.site(), "nextval", invocation.state());
     } else if (statement.operation() == WriteOperation.READ) {
@@ -164,6 +167,11 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
                   Store.of(domain, shape.readsSeveralTables() ? "" : table()),
                   invocation)
               .selecting(selection(invocation));
+      if (invocation.arguments().isEmpty()) {
+        StoreLog.asksWith(
+            draft.parameterNames().flatMap(name -> draft.parameter(name).stream()).toList(),
+            invocation);
+      }
       return Checks.resultOf(
           shape.onlyColumn().map(column -> row.ofColumn(column, row.kind())).orElse(row),
           result,
@@ -245,6 +253,29 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
             .orElseGet(List::of),
         ONE_ROW.contains(call.method()) && !shape.mayAlwaysAnswer(),
         placeholders(state));
+  }
+
+  /** Returns the constant with which each key starts, or each value of an insert. */
+  private Map<String, String> prefixes(State state) {
+    Placeholders bound = placeholders(state);
+    Map<String, String> prefixes = new HashMap<>();
+    (bound.keys().isEmpty() ? bound.values() : bound.keys())
+        .forEach(
+            (column, place) ->
+                parameterAt(place, bound.count())
+                    .flatMap(Draft::prefixOf)
+                    .ifPresent(prefix -> prefixes.put(column, prefix)));
+    return prefixes;
+  }
+
+  /** Returns a parameter. Those of a query may follow the class or the mapper of its result. */
+  private Optional<AbstractValue> parameterAt(String place, int questionMarks) {
+    boolean shifted =
+        draft.has(Draft.Mark.QUERY)
+            && questionMarks > 0
+            && Scalars.isNumber(place)
+            && draft.parameter(Integer.toString(questionMarks + 1)).isPresent();
+    return draft.parameter(shifted ? Integer.toString(Integer.parseInt(place) + 1) : place);
   }
 
   private Placeholders placeholders(State state) {
