@@ -69,7 +69,6 @@ record Linted(Setup setup, Use use, List<Finding> warnings, List<String> otherRu
 
   /** Returns words of the reason that a warning must give; empty if there must be none. */
   private Optional<String> reasonFor(Outcome outcome) {
-    boolean injected = use.compareTo(Use.TEMPLATE) >= 0;
     boolean hasNoManager =
         !setup.starter().isRelational() && !setup.prefix() && setup.declared().equals("none");
     if (outcome == Outcome.KAFKA && needsDatabase()) {
@@ -77,9 +76,9 @@ record Linted(Setup setup, Use use, List<Finding> warnings, List<String> otherRu
           setup.starter() == Starter.JPA ? "TransactionRequiredException" : "commits on its own");
     }
     // eoslint cannot rule out that a transitive dependency brings Boot's manager for a database.
-    if (hasNoManager || outcome.compareTo(Outcome.MISSING) < 0) {
+    if (hasNoManager || !outcome.isFailure()) {
       return Optional.empty();
-    } else if (injected || outcome == Outcome.NO_START) {
+    } else if (use.isInjection() || outcome == Outcome.NO_START) {
       return Optional.of("does not start");
     }
     return Optional.of(outcome == Outcome.MISSING ? "NoSuchBean" : "NoUniqueBean");
@@ -89,10 +88,7 @@ record Linted(Setup setup, Use use, List<Finding> warnings, List<String> otherRu
   private boolean needsDatabase() {
     boolean hasOwn = setup.declared().contains("db:") || setup.declared().contains("jdbc:");
     return use == Use.REPOSITORY
-        || (setup.starter().isRelational()
-            && !hasOwn
-            && use != Use.KAFKA_NAME
-            && use != Use.OTHER_NAME);
+        || (setup.starter().isRelational() && !hasOwn && !use.namesAnother());
   }
 
   @Override

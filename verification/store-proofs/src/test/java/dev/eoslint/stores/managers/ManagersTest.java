@@ -13,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,14 +49,18 @@ final class ManagersTest {
   @Test
   @Tag("slow")
   void agreesWithNewRunsAndItsCodeWorks() throws IOException, InterruptedException {
+    Pattern selection = Pattern.compile(System.getProperty("managers", ""));
+    List<Setup> chosen =
+        Setup.all().stream().filter(setup -> selection.matcher(setup.toString()).find()).toList();
     List<Linted> first = new ArrayList<>();
     Map<Linted, Linted> second = new LinkedHashMap<>();
-    Set<Setup> setups = new LinkedHashSet<>(Setup.all());
-    for (Setup setup : Setup.all()) {
+    Set<Setup> setups = new LinkedHashSet<>(chosen);
+    for (Setup setup : chosen) {
       for (Use use : setup.uses()) {
         Linted linted = Linted.of(setup, use, folder);
         first.add(linted);
-        for (String code : linted.snippets()) {
+        // A wrong name needs a fix of its own, beside any bean that jOOQ needs.
+        for (String code : use.namesAnother() ? List.<String>of() : linted.snippets()) {
           setups.add(setup.with(code));
           second.put(linted, Linted.of(setup.with(code), use, folder));
         }
@@ -64,8 +69,9 @@ final class ManagersTest {
 
     Map<Setup, Map<Use, Outcome>> observed = BootRuns.observe(setups, folder.resolve("runs"));
 
-    Files.write(Path.of("target/observed-managers.txt"), lines(observed));
-    assertThat(lines(observed)).isEqualTo(Files.readAllLines(RECORDED));
+    List<String> lines = chosen.stream().map(setup -> line(setup, observed.get(setup))).toList();
+    Files.write(Path.of("target/observed-managers.txt"), lines);
+    assertThat(lines).isSubsetOf(Files.readAllLines(RECORDED));
     assertThat(first.stream().flatMap(each -> each.objectionTo(each.outcomeIn(observed)).stream()))
         .isEmpty();
     assertThat(second).isNotEmpty();
@@ -83,14 +89,8 @@ final class ManagersTest {
     System.out.printf("%d listeners linted, %d given code%n", first.size(), second.size());
   }
 
-  private static List<String> lines(Map<Setup, Map<Use, Outcome>> observed) {
-    return Setup.all().stream()
-        .map(
-            setup ->
-                observed.get(setup).values().stream()
-                    .map(Outcome::name)
-                    .collect(joining(" ", setup + " = ", "")))
-        .toList();
+  private static String line(Setup setup, Map<Use, Outcome> outcomes) {
+    return outcomes.values().stream().map(Outcome::name).collect(joining(" ", setup + " = ", ""));
   }
 
   private static Map<Setup, Map<Use, Outcome>> read() throws IOException {

@@ -15,5 +15,9 @@ enum Outcome {
   /** Several beans fit, with the same result. */
   AMBIGUOUS,
   /** The service does not start, even without the listener. */
-  NO_START
+  NO_START;
+
+  boolean isFailure() {
+    return this == MISSING || this == AMBIGUOUS || this == NO_START;
+  }
 }

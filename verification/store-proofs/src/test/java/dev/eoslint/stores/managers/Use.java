@@ -24,8 +24,17 @@ enum Use {
     return this != REPOSITORY || !starter.entity().isEmpty();
   }
 
+  /** Returns whether it names a manager other than the default one of the database. */
+  boolean namesAnother() {
+    return this == KAFKA_NAME || this == OTHER_NAME;
+  }
+
+  boolean isInjection() {
+    return this == TEMPLATE || this == MANAGER || this == NAMESAKE;
+  }
+
   String className() {
-    return "Listener" + ordinal();
+    return "Listener" + name();
   }
 
   String source(Starter starter) {
