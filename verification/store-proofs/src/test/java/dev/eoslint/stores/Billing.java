@@ -116,21 +116,40 @@ record Billing(Surroundings choices) {
         : branches(outcome + ".equals(\"paid\")", send("paid"), send("declined"));
   }
 
+  /** Returns the checks and writes, which throw a rejection or return "paid". */
+  String throwingOrReturning() {
+    return throwing() + work() + "return \"paid\";\n";
+  }
+
+  /** Returns the code in a try block, after which a rejection is sent as 'declined'. */
+  String catchingAround(String code) {
+    return catching(code, send("declined"));
+  }
+
   private String deciding(UnaryOperator<String> around, UnaryOperator<String> end) {
-    boolean delegates = choices.transaction().hasService();
-    String paid = around.apply(delegates ? cashierCall() + ";\n" : writes()) + end.apply("paid");
+    String paid = around.apply(work()) + end.apply("paid");
     return switch (choices.decision()) {
       case ALWAYS_PAID -> paid;
       case BRANCH ->
-          delegates
+          choices.transaction().hasService()
               ? branches(cashierCall(), end.apply("paid"), end.apply("declined"))
               : branches(credit() + " >= order.amount()", paid, end.apply("declined"));
-      case REJECTION ->
-          "try {\n%s} catch (Rejected rejected) {\n%s}\n"
-              .formatted(
-                  ((delegates ? "" : refusal("throw new Rejected();")) + paid).indent(2),
-                  end.apply("declined").indent(2));
+      case REJECTION -> catching(throwing() + paid, end.apply("declined"));
     };
+  }
+
+  private String work() {
+    return choices.transaction().hasService() ? cashierCall() + ";\n" : writes();
+  }
+
+  /** Returns the listener's check that throws a rejection, unless the service makes it. */
+  private String throwing() {
+    return choices.transaction().hasService() ? "" : refusal("throw new Rejected();");
+  }
+
+  private static String catching(String code, String handler) {
+    return "try {\n%s} catch (Rejected rejected) {\n%s}\n"
+        .formatted(code.indent(2), handler.indent(2));
   }
 
   private static String branches(String condition, String then, String otherwise) {

@@ -1,6 +1,7 @@
 package dev.eoslint.stores;
 
 import dev.eoslint.cli.InProcess;
+import dev.eoslint.stores.Surroundings.Decision;
 import dev.eoslint.stores.Surroundings.Reader;
 import java.io.IOException;
 import java.util.List;
@@ -55,7 +56,8 @@ final class Repair {
       }
     }
     List<String> forListener = snippets(IS_BEAN.negate());
-    if (forListener.size() > 1) {
+    if (forListener.stream().map(code -> BLANK.matcher(code).replaceAll("")).distinct().count()
+        > 1) {
       throw new Unclear("The listener is given different code: " + forListener);
     }
     pasteIntoListener(forListener.get(0));
@@ -106,11 +108,16 @@ final class Repair {
   /** Returns the listener's checks, writes and sends, arranged as the snippet shows. */
   private String filled(String code) throws Unclear {
     Matcher outcome = OUTCOME.matcher(code);
+    boolean catchesAround =
+        outcome.find()
+            && code.contains("Catch a rejection around this call")
+            && billing.choices().decision() == Decision.REJECTION;
+    String decision = catchesAround ? billing.throwingOrReturning() : billing.returningOutcome();
     String rest = code.replace("return <the outcome>;", "").replace("<sends>", "");
     for (var blank : BLANK.matcher(rest).results().toList()) {
       String text = blank.group(1);
       if (text.endsWith("database writes")) {
-        rest = rest.replace(blank.group(), outcome.find(0) ? billing.returningOutcome() : WRITES);
+        rest = rest.replace(blank.group(), outcome.find(0) ? decision : WRITES);
       } else if (text.contains("unique to the event") && billing.choices().input().hasEventId()) {
         rest = rest.replace(blank.group(), "order.eventId()");
       } else if (text.equals("send the outcome") && outcome.find(0)) {
@@ -119,7 +126,7 @@ final class Repair {
         throw new Unclear("Nothing is known to fill " + blank.group());
       }
     }
-    String guard = rest;
+    String guard = catchesAround ? billing.catchingAround(rest) : rest;
     return guard.contains(WRITES)
         ? billing.handling(writes -> guard.replace(WRITES, writes))
         : guard;
