@@ -67,6 +67,9 @@ final class SurroundingsTest {
     try {
       for (Trial trial : trials) {
         trial.run(host);
+        if (!trial.faults().isEmpty()) {
+          System.out.println(trial);
+        }
       }
     } finally {
       host.stop();
