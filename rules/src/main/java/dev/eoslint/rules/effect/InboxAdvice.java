@@ -132,7 +132,7 @@ record InboxAdvice(EventKey key, KafkaApplication application) {
               ? "Return a rejection as the outcome: an exception rolls the whole transaction back"
               : "Catch a rejection around this call, not in the lambda, so that it undoes the writes");
     }
-    if (suffers(ProvenHarm.Kind.SEND_SKIPPED) && !call.field().exists()) {
+    if (hasDuplicateCheck() && !call.field().exists()) {
       remarks.add(
           "Move your own duplicate check into the lambda too: it knows the earlier records");
     }
@@ -186,6 +186,13 @@ record InboxAdvice(EventKey key, KafkaApplication application) {
             .flatMap(flow -> flow.effects().stream())
             .map(Flow.SideEffect::effect)
             .anyMatch(call -> !call.kind().domain().remembers() && isGuarded(call));
+  }
+
+  private boolean hasDuplicateCheck() {
+    return key.flow().stream()
+        .flatMap(flow -> flow.effects().stream())
+        .map(Flow.SideEffect::effect)
+        .anyMatch(effect -> isDatabaseWrite(effect) && isGuarded(effect));
   }
 
   private static boolean isGuarded(Effect effect) {

@@ -156,7 +156,7 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
       AbstractValue result,
       EffectReporter reporter,
       Invocation invocation) {
-    StoreLog.prefixesKeys(Store.of(domain, table()), prefixes(invocation.state()), invocation);
+    StoreLog.prefixesKeys(Store.of(domain, table()), prefixes(invocation), invocation);
     if (shape.drawsFromSequence()) {
       return Label.GENERATED.on(result, invocation.site(), "nextval", invocation.state());
     } else if (statement.operation() == WriteOperation.READ) {
@@ -256,26 +256,24 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
   }
 
   /** Returns the constant with which each key starts, or each value of an insert. */
-  private Map<String, String> prefixes(State state) {
-    Placeholders bound = placeholders(state);
+  private Map<String, String> prefixes(Invocation call) {
+    Placeholders bound = placeholders(call.state());
     Map<String, String> prefixes = new HashMap<>();
     (bound.keys().isEmpty() ? bound.values() : bound.keys())
         .forEach(
             (column, place) ->
-                parameterAt(place, bound.count())
+                parameterAt(place, bound.count(), call)
                     .flatMap(Draft::prefixOf)
                     .ifPresent(prefix -> prefixes.put(column, prefix)));
     return prefixes;
   }
 
-  /** Returns a parameter. Those of a query may follow the class or the mapper of its result. */
-  private Optional<AbstractValue> parameterAt(String place, int questionMarks) {
-    boolean shifted =
-        draft.has(Draft.Mark.QUERY)
-            && questionMarks > 0
-            && Scalars.isNumber(place)
-            && draft.parameter(Integer.toString(questionMarks + 1)).isPresent();
-    return draft.parameter(shifted ? Integer.toString(Integer.parseInt(place) + 1) : place);
+  /** Returns a parameter. Those of a query on {@code JdbcTemplate} are its last arguments. */
+  private Optional<AbstractValue> parameterAt(String place, int questionMarks, Invocation call) {
+    int first = call.arguments().size() - questionMarks;
+    return draft.parameterNames().findAny().isEmpty() && first > 0 && Scalars.isNumber(place)
+        ? call.argument(first + Integer.parseInt(place) - 1)
+        : draft.parameter(place);
   }
 
   private Placeholders placeholders(State state) {
