@@ -30,6 +30,11 @@
     </dependency>
     <dependency>
       <groupId>dev.eoslint</groupId>
+      <artifactId>eoslint-analyzer</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.eoslint</groupId>
       <artifactId>eoslint-broker-proofs</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
@@ -37,6 +42,11 @@
     <dependency>
       <groupId>dev.eoslint</groupId>
       <artifactId>eoslint-drills</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.eoslint</groupId>
+      <artifactId>eoslint-rules</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

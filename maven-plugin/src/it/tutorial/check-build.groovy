@@ -48,7 +48,7 @@ def edit = { File file, List<String> block ->
   def first = lines.indexOf(block.first())
   assert first >= 0
   def last = lines.findIndexOf(first + 1) { it == block.last() }
-  assert last > first && block.containsAll(lines[first..last])
+  assert last > first && block*.trim().containsAll(lines[first..last]*.trim())
   lines[first..last] = block
   file.text = lines.join('\n') + '\n'
 }

@@ -54,6 +54,14 @@ final class GradleRunTest {
   }
 
   @Test
+  void writesTheInboxClass() throws IOException {
+    project.write("orders/src/main/java/shop/Points.java", InboxCommandTest.LISTENER);
+
+    assertThat(run("inbox")).isEmpty();
+    assertThat(printed()).contains("Wrote src/main/java/shop/KafkaInbox.java", "Before you deploy");
+  }
+
+  @Test
   void uncheckedIdFailsOnRequest() throws IOException {
     project.replace(ScratchProject.RELAY, "\"orders-tx\"", "System.getenv(\"TX\")");
     assertThat(run("check")).isEmpty();

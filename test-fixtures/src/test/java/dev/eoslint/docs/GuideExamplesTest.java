@@ -3,12 +3,15 @@ package dev.eoslint.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.eoslint.analyzer.fixer.InboxWriter;
+import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.analyzer.lint.ProjectFolders;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.analyzer.source.Progress;
 import dev.eoslint.fixtures.ShippedLinter;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -159,8 +162,9 @@ final class GuideExamplesTest {
     Files.writeString(listener, promised);
     assertThat(lint().findings()).isEmpty();
 
+    Path inbox = root.resolve("src/main/java/KafkaInbox.java");
     Files.writeString(
-        listener, promised.replace("jdbcTransactionManager", "kafkaTransactionManager"));
+        inbox, Files.readString(inbox).replace("transaction.execute(status -> recall", "(recall"));
     assertThat(lint().findings())
         .extracting(Finding::rule, Finding::severity)
         .contains(tuple("unmet-guarantee", Severity.ERROR));
@@ -172,7 +176,18 @@ final class GuideExamplesTest {
         .toList();
   }
 
-  private void writeService(String page) throws IOException {
+  /** Writes the service of a page, and the inbox class for the mistake that it cures. */
+  private void writeService(String page) throws Exception {
+    writeFiles(page);
+    if (page.equals("mistakes.md")) {
+      undoFix(page, 4);
+      LintRequest request = new LintRequest(root, List.of(root), LintSettings.defaults());
+      new InboxWriter(linter, request, file -> true).write(Progress.NONE);
+      writeFiles(page);
+    }
+  }
+
+  private void writeFiles(String page) throws IOException {
     for (FencedCodeBlock block : Page.ofGuide(page).codeBlocks()) {
       if (!isDiff(block)) {
         Files.createDirectories(file(block).getParent());
@@ -181,8 +196,12 @@ final class GuideExamplesTest {
     }
   }
 
-  private void writeMistake(String page, int number) throws IOException {
+  private void writeMistake(String page, int number) throws Exception {
     writeService(page);
+    undoFix(page, number);
+  }
+
+  private void undoFix(String page, int number) throws IOException {
     FencedCodeBlock diff =
         Page.ofGuide(page).codeBlocks().stream()
             .filter(GuideExamplesTest::isDiff)

@@ -2,6 +2,14 @@ package dev.eoslint.proofs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.eoslint.analyzer.check.CheckException;
+import dev.eoslint.analyzer.fixer.InboxOutcome;
+import dev.eoslint.analyzer.fixer.InboxWriter;
+import dev.eoslint.analyzer.lint.LintRequest;
+import dev.eoslint.analyzer.lint.LintSettings;
+import dev.eoslint.analyzer.lint.Linter;
+import dev.eoslint.analyzer.source.Progress;
+import dev.eoslint.rules.BuiltInRules;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URL;
@@ -27,25 +35,22 @@ record PageService(Map<String, String> files) {
   private static final String IMPORTS =
       """
       import java.util.Map;
-      import javax.sql.DataSource;
       import org.apache.kafka.clients.consumer.OffsetAndMetadata;
       import org.apache.kafka.common.TopicPartition;
       import org.springframework.beans.factory.annotation.Autowired;
       import org.springframework.context.annotation.*;
       import org.springframework.jdbc.core.JdbcTemplate;
-      import org.springframework.jdbc.support.JdbcTransactionManager;
       import org.springframework.kafka.annotation.KafkaListener;
       import org.springframework.kafka.config.ContainerCustomizer;
       import org.springframework.kafka.core.KafkaTemplate;
       import org.springframework.kafka.listener.*;
       import org.springframework.stereotype.Component;
-      import org.springframework.transaction.annotation.Transactional;
       import org.springframework.util.backoff.FixedBackOff;
       import org.springframework.web.client.RestClient;
       """;
 
   /** Returns "The correct service" of {@code mistakes.md}. */
-  static PageService correctService() throws IOException {
+  static PageService correctService(Path scratch) throws IOException, CheckException {
     String page = Files.readString(ROOT.resolve("docs/mistakes.md"));
     Map<String, String> files = new LinkedHashMap<>();
     FILE.matcher(page.substring(page.indexOf("## The correct service")))
@@ -58,7 +63,28 @@ record PageService(Map<String, String> files) {
                     + text.replace("@RequiredArgsConstructor", "")
                         .replace("private final", "@Autowired")
                 : text);
+    files.putAll(inboxOf(files, scratch));
     return new PageService(files);
+  }
+
+  /** Returns the files that eoslint writes for the service while it does not call its inbox yet. */
+  private static Map<String, String> inboxOf(Map<String, String> service, Path root)
+      throws IOException, CheckException {
+    for (Map.Entry<String, String> file : service.entrySet()) {
+      Files.createDirectories(root.resolve(file.getKey()).getParent());
+      Files.writeString(
+          root.resolve(file.getKey()),
+          file.getValue().replaceAll("(?s)inbox\\.runOnce\\(.*?\\{(.*?)}\\);", "$1"));
+    }
+    LintRequest request = new LintRequest(root, List.of(root), LintSettings.defaults());
+    Map<String, String> written = new LinkedHashMap<>();
+    for (InboxOutcome.Written file :
+        new InboxWriter(new Linter(BuiltInRules.ruleSet()), request, any -> true)
+            .write(Progress.NONE)
+            .written()) {
+      written.put(file.path(), Files.readString(root.resolve(file.path())));
+    }
+    return written;
   }
 
   /** Returns the tutorial's service before its pull request, which adds a mistake. */

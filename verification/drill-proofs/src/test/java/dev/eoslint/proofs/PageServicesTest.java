@@ -2,6 +2,7 @@ package dev.eoslint.proofs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.eoslint.analyzer.check.CheckException;
 import dev.eoslint.drills.Drill;
 import dev.eoslint.drills.DrillResult;
 import java.io.IOException;
@@ -28,15 +29,16 @@ import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 final class PageServicesTest extends DrillFixture {
   private final String name = "page-" + UUID.randomUUID();
 
+  @TempDir static Path scratch;
   @TempDir Path folder;
 
   @EnableAutoConfiguration
   static class Boot {}
 
-  static Stream<Named<PageService>> services() throws IOException {
+  static Stream<Named<PageService>> services() throws IOException, CheckException {
     return Stream.of(
         Named.of("tutorial", PageService.tutorial()),
-        Named.of("correct service", PageService.correctService()));
+        Named.of("correct service", PageService.correctService(scratch)));
   }
 
   @ParameterizedTest
