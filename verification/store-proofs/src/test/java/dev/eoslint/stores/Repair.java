@@ -3,7 +3,10 @@ package dev.eoslint.stores;
 import dev.eoslint.cli.InProcess;
 import dev.eoslint.stores.Surroundings.Decision;
 import dev.eoslint.stores.Surroundings.Reader;
+import dev.eoslint.stores.Surroundings.SchemaTool;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -15,6 +18,8 @@ final class Repair {
 
   private static final String WRITES = "<database writes>";
   private static final Pattern PARAMETER = Pattern.compile("// Add a parameter to \\S+ (.*)");
+  private static final Pattern SCRIPT_TO_RUN =
+      Pattern.compile("with the statement in (\\S+\\.sql)");
   private static final Pattern FIELD = Pattern.compile("(?m)^(@Autowired .*;).*\\n");
   private static final Pattern BLANK = Pattern.compile("(?<![\\w.])<([a-z][^<>\\n]*)>");
   private static final Pattern OUTCOME = Pattern.compile("String (\\w+) =\\s+\\w+\\.once\\(");
@@ -50,10 +55,7 @@ final class Repair {
 
   void apply() throws IOException, Unclear {
     if (findings.stream().anyMatch(finding -> printed(finding).contains("eoslint inbox"))) {
-      InProcess command = InProcess.run(project.root(), "inbox");
-      if (command.exitCode() != 0) {
-        throw new Unclear("'eoslint inbox' has failed: " + command.err());
-      }
+      writeInbox();
     }
     List<String> forListener = snippets(IS_BEAN.negate());
     if (forListener.stream().map(code -> BLANK.matcher(code).replaceAll("")).distinct().count()
@@ -69,6 +71,21 @@ final class Repair {
       }
     }
     project.write(classes);
+  }
+
+  /** Runs the command. A statement that it leaves to the user goes into the service's script. */
+  private void writeInbox() throws IOException, Unclear {
+    InProcess command = InProcess.run(project.root(), "inbox");
+    if (command.exitCode() != 0) {
+      throw new Unclear("'eoslint inbox' has failed: " + command.err());
+    }
+    Matcher script = SCRIPT_TO_RUN.matcher(command.out() + command.err());
+    if (script.find() && billing.choices().schemaTool() == SchemaTool.SCHEMA_SQL) {
+      Files.writeString(
+          project.resources().resolve("schema.sql"),
+          Files.readString(project.root().resolve(script.group(1))),
+          StandardOpenOption.APPEND);
+    }
   }
 
   private List<String> snippets(Predicate<String> wanted) {
