@@ -18,11 +18,7 @@ record CommittedMarks(FlowCode code) {
         code.methods().stream()
             .filter(each -> each.owner().declaration().site().contains(commit.annotation()))
             .findFirst();
-    boolean jta =
-        inSameClass
-            .flatMap(each -> each.owner().resolveName("Transactional"))
-            .filter(type -> type.name().endsWith(".transaction.Transactional"))
-            .isPresent();
+    boolean jta = code.methods().stream().anyMatch(each -> hasJtaAnnotation(each, commit));
     String annotation =
         method
             .map(MethodSymbol::displayName)
@@ -43,5 +39,13 @@ record CommittedMarks(FlowCode code) {
                 commit.exempted()
                     ? ", and remove its " + (jta ? "dontRollbackOn" : "noRollbackFor")
                     : ""));
+  }
+
+  private static boolean hasJtaAnnotation(MethodSymbol method, CheckedCommit commit) {
+    return method
+        .annotationsWithOwner()
+        .filter(annotation -> annotation.site().equals(commit.annotation()))
+        .flatMap(annotation -> method.owner().resolveName(annotation.name()).stream())
+        .anyMatch(type -> type.name().endsWith(".transaction.Transactional"));
   }
 }
