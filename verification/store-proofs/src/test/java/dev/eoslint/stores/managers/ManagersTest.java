@@ -45,6 +45,20 @@ final class ManagersTest {
     assertThat(disagreements).isEmpty();
   }
 
+  @Test
+  void printsNoBeanWhoseNameOrPrecedenceIsTaken() throws IOException {
+    assertThat(repositoryBeside("kafka:kafkaTransactionManager").snippets()).hasSize(1);
+    for (String declared : List.of("kafka:transactionManager", "kafka:other!")) {
+      Linted linted = repositoryBeside(declared);
+      assertThat(linted.warnings()).as(declared).hasSize(1);
+      assertThat(linted.snippets()).as(declared).isEmpty();
+    }
+  }
+
+  private Linted repositoryBeside(String declared) throws IOException {
+    return Linted.of(new Setup("3.5.6", Starter.JPA, true, declared, ""), Use.REPOSITORY, folder);
+  }
+
   /** Starts the setups with the pasted ones, so that each application is built once. */
   @Test
   @Tag("slow")
