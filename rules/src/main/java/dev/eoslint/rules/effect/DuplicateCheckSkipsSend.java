@@ -52,27 +52,21 @@ public final class DuplicateCheckSkipsSend implements Rule {
             ProvenHarm.Kind.SEND_SKIPPED,
             ProvenHarm.Kind.RETRY_THROWS,
             ProvenHarm.Kind.OTHER_OUTCOME)
-        .problems(harm -> inPipelines(harm, application)).stream()
-            .map(problem -> withCode(withOtherSend(problem, application), application))
+            .problems(
+                harm -> inPipelines(harm, application), harm -> storedOutcome(harm, application))
+            .stream()
+            .map(problem -> withOtherSend(problem, application))
             .toList();
   }
 
   /**
-   * Gives the duplicate check as code where a retry throws or changes its outcome, if all writes go
-   * to a relational database.
+   * Returns the duplicate check as code where a retry throws or changes its outcome, if all writes
+   * go to a relational database.
    */
-  private static Problem withCode(Problem problem, KafkaApplication application) {
-    return application
-        .hazards(ProvenHarm.class)
-        .filter(
-            harm ->
-                harm.site().equals(problem.site())
-                    && (harm.kind() == ProvenHarm.Kind.RETRY_THROWS
-                        || harm.kind() == ProvenHarm.Kind.OTHER_OUTCOME))
-        .findFirst()
-        .flatMap(harm -> inboxAt(harm, application).map(InboxAdvice::forListener))
-        .map(advice -> advice.addTo(problem))
-        .orElse(problem);
+  private static Optional<Advice> storedOutcome(ProvenHarm harm, KafkaApplication application) {
+    return harm.kind() == ProvenHarm.Kind.SEND_SKIPPED
+        ? Optional.empty()
+        : inboxAt(harm, application).map(InboxAdvice::forListener);
   }
 
   /** Returns the advice of an inbox, if all that the flow stores is in a relational database. */
@@ -118,7 +112,7 @@ public final class DuplicateCheckSkipsSend implements Rule {
                       .forEach(problems::add));
       guardedSends(pipeline.actions(), harm.site())
           .filter(send -> send.order() == GuardedSend.Order.BEFORE_SEND)
-          .map(DuplicateCheckSkipsSend::withoutTransaction)
+          .map(send -> withoutTransaction(send, storedOutcome(harm, application)))
           .forEach(problems::add);
     }
     return problems.stream();
@@ -149,7 +143,7 @@ public final class DuplicateCheckSkipsSend implements Rule {
       TransactionScope transaction,
       KafkaApplication application) {
     if (harm.kind() != ProvenHarm.Kind.SEND_SKIPPED) {
-      return HarmTexts.problem(harm)
+      return HarmTexts.problem(harm, storedOutcome(harm, application))
           .withRelated(send.mark(), "commits before Kafka")
           .withRelated(transaction.begin(), transaction.kind().phrase())
           .withPath(send.path());
@@ -167,14 +161,17 @@ public final class DuplicateCheckSkipsSend implements Rule {
                 .withRelated(transaction.begin(), transaction.kind().phrase()));
   }
 
-  private static Problem withoutTransaction(GuardedSend send) {
-    return problem(send)
+  private static Problem withoutTransaction(GuardedSend send, Optional<Advice> inbox) {
+    return inbox
+        .orElseGet(
+            () ->
+                Advice.of(
+                    "Apply the duplicate check only to the writes outside Kafka, send on every delivery and wait for the result."
+                        + " Deduplicate downstream by event id."))
+        .addTo(problem(send))
         .withWhy(
             "The record is marked as processed before the send. After a crash or a failed send, the"
                 + " retry skips it and the output is lost.")
-        .withFix(
-            "Apply the duplicate check only to the writes outside Kafka, send on every delivery and wait for the result."
-                + " Deduplicate downstream by event id.")
         .withConfidence(Confidence.MEDIUM);
   }
 

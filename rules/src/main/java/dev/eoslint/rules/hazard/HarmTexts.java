@@ -22,12 +22,8 @@ public final class HarmTexts {
     this.fitted = fitted;
   }
 
-  public static Problem problem(ProvenHarm harm) {
-    return problem(harm, Optional.empty());
-  }
-
   /** Returns the problem of a harm, with the usual fix unless there is one {@code fitted} to it. */
-  static Problem problem(ProvenHarm harm, Optional<Advice> fitted) {
+  public static Problem problem(ProvenHarm harm, Optional<Advice> fitted) {
     return new HarmTexts(fitted).describe(harm);
   }
 
