@@ -120,7 +120,7 @@ public final class TwoClusters {
   private boolean isApart(Site send, Site begin) {
     Producer sender = producerBySend.get(send);
     Producer transactional = producerByBegin.get(begin);
-    return sender == null || transactional == null
+    return (sender == null || transactional == null)
         ? sends.contains(send)
         : areApart(sender, transactional);
   }
