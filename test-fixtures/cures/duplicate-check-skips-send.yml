@@ -1,12 +1,12 @@
 - name: sends for a known row too
   fixture: caught-duplicate-key
-  advice: send on every delivery
+  page: send on every delivery
   edits:
     - {file: TripListener.java, old: 'return;', new: '// The fare is stored already.'}
 
 - name: checks in another way and still skips the send
   fixture: caught-duplicate-key
-  advice: send on every delivery
+  page: send on every delivery
   stays: true
   edits:
     - file: TripListener.java

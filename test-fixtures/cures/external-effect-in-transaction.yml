@@ -602,7 +602,7 @@
 
 - name: keeps the ids in an entity of their own
   fixture: entity-manager-persist-in-listener
-  advice: CREATE TABLE kafka_inbox
+  page: insert the event id into a table with a unique key
   edits:
     - file: src/main/java/io/harbourly/cargo/Archived.java
       new: |
@@ -823,6 +823,6 @@
 
 - name: counts an insert instead of an upsert
   fixture: count-of-upsert-guards-nothing
-  advice: INSERT INTO kafka_inbox
+  page: The count of `ON CONFLICT DO NOTHING`
   edits:
     - {file: Trips.java, old: 'DO UPDATE SET seen = now()', new: 'DO NOTHING'}

@@ -84,6 +84,18 @@ final class InboxAdviceTest {
   }
 
   @Test
+  void judgesAnAnnotationAsItWillBeWithTheDatabasesManager() throws IOException {
+    String catching =
+        "@Transactional public void bill(Order order) { try { ADD SEND } catch (Refusal low) { kafka.send(\"no\", \"\"); } }";
+    assertThat(codeOf(firstWriteOf(new Billing(root, false).listening(catching, ""))))
+        .contains("Return a rejection as the outcome");
+
+    String apart = "void bill(Order order) { till.apart(order); SEND } @Autowired Till till;";
+    assertThat(firstWriteOf(new Billing(root, false).listening(apart, TILL)).remedy().snippet())
+        .isEmpty();
+  }
+
+  @Test
   void statesThatAnUnknownLibraryMustKeepTheThread() throws IOException {
     assertThat(
             findingOf(
@@ -138,6 +150,18 @@ final class InboxAdviceTest {
                     Billing.TWO_DATABASES + factory.formatted(scope)));
 
     assertThat(finding.fix() + finding.remedy().snippet()).contains(part);
+  }
+
+  @Test
+  void followsAnEntityManagerToTheFactoryOfItsUnit() throws IOException {
+    Billing service =
+        new Billing(root, true)
+            .listening(
+                "void bill(Order order) { em.persist(new Invoice(order.customer())); } @PersistenceContext(unitName = \"ledger\") EntityManager em;",
+                Billing.TWO_DATABASES
+                    + "@Configuration class Ledger { @Bean LocalContainerEntityManagerFactoryBean books(Builder of, @Qualifier(\"ledgerDb\") DataSource db) { return of.dataSource(db).persistenceUnit(\"ledger\").build(); } }");
+
+    assertThat(codeOf(firstWriteOf(service))).contains("LedgerKafkaInbox");
   }
 
   @Test

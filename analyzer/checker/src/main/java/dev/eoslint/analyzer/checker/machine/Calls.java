@@ -150,7 +150,7 @@ final class Calls {
     machine.missingRows.check(call);
     Val result = modelled(call);
     machine.rounds.noteResult(call, result);
-    machine.storedValues.noteBinding(call, result);
+    machine.recalledValues.noteBinding(call, result);
     return result;
   }
 
@@ -159,7 +159,7 @@ final class Calls {
     Optional<? extends Val> result = VavrTry.call(call, machine);
     result = result.isPresent() ? result : Decorated.call(call, machine);
     result = result.isPresent() ? result : OutgoingMessage.call(call, machine);
-    result = result.isPresent() ? result : machine.storedValues.onResult(call);
+    result = result.isPresent() ? result : machine.recalledValues.onResult(call);
     result = result.isPresent() ? result : machine.loadedRows.onCollection(call);
     result = result.isPresent() ? result : machine.loadedRows.onUntyped(call);
     result = result.isPresent() ? result : builtIn(call);

@@ -181,7 +181,7 @@ final class Lookups {
     }
     Optional<Val> recalled =
         answer.is(Data.YES)
-            ? machine.storedValues.recall(check, call, cell.get().given(), answer)
+            ? machine.recalledValues.recall(check, call, cell.get().given(), answer)
             : Optional.empty();
     return recalled
         .or(() -> cell.flatMap(Cell::constant).filter(any -> !check.byState()))

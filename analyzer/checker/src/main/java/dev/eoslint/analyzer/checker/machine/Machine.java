@@ -38,7 +38,7 @@ public final class Machine {
   final Stores stores = new Stores(this);
   final Lookups lookups = new Lookups(this);
   final LoadedRows loadedRows = new LoadedRows(this);
-  final StoredValues storedValues = new StoredValues(this);
+  final RecalledValues recalledValues = new RecalledValues(this);
   final MissingRows missingRows = new MissingRows(this);
   final Buffers buffers = new Buffers(this);
   final Rounds rounds = new Rounds(this);

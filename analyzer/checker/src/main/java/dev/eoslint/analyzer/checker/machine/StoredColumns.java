@@ -45,7 +45,7 @@ public final class StoredColumns {
       boolean filled,
       boolean overwrites,
       Site write,
-      StoredValues.Given given)
+      RecalledValues.Given given)
       implements Val {}
 
   /** Returns the change that a write makes with its details and these fields of an entity. */
@@ -55,7 +55,7 @@ public final class StoredColumns {
       int record,
       Map<String, Val> fields,
       boolean overwrites,
-      StoredValues.Given given) {
+      RecalledValues.Given given) {
     Map<String, Val> set = new HashMap<>();
     fields.forEach(
         (name, value) ->

@@ -206,7 +206,7 @@ final class Stores {
                 record.index(),
                 assignedBy(write, columns, rows),
                 overwrites,
-                machine.storedValues.givenBy(write.details().placeholders(), call)));
+                machine.recalledValues.givenBy(write.details().placeholders(), call)));
       }
     }
     for (List<Val> row : rows) {

@@ -41,6 +41,9 @@ final class Databases implements CallObserver {
           "org.springframework.jdbc.core.JdbcTemplate",
           "org.springframework.jdbc.core.namedparam.NamedParameterJdbcTemplate");
 
+  private static final Set<String> UNIT_SETTERS =
+      Set.of("setPersistenceUnitName", "persistenceUnit");
+
   private static final List<String> SCANS =
       List.of("EnableJpaRepositories", "EnableJdbcRepositories", "MapperScan");
 
@@ -276,9 +279,16 @@ final class Databases implements CallObserver {
   /** What Spring Boot creates in place of a declared bean uses the primary data source. */
   private Optional<String> ofInjected(Variable point, TypeSymbol owner) {
     Optional<Bean> declared = beans.injectedAs(point, owner);
-    if (declared.isPresent()
-        || SpringBeans.isQualified(point, owner)
-        || point.annotations().stream().anyMatch(each -> each.member("unitName").isPresent())) {
+    Optional<AnnotationValue> unit =
+        point.annotations().stream()
+            .flatMap(each -> AnnotationValue.of(each, "unitName", owner).stream())
+            .findFirst();
+    if (unit.isPresent()) {
+      return unit.get()
+          .text()
+          .flatMap(this::factoryOfUnit)
+          .flatMap(bean -> of(bean, LONGEST_CHAIN));
+    } else if (declared.isPresent() || SpringBeans.isQualified(point, owner)) {
       return declared.flatMap(bean -> of(bean, LONGEST_CHAIN));
     }
     String kind = ACCESSES.stream().filter(point.type().name()::endsWith).findFirst().orElseThrow();
@@ -288,6 +298,24 @@ final class Databases implements CallObserver {
             : beans.endingWith(kind.startsWith("Transaction") ? "TransactionManager" : kind);
     return SpringBeans.unique(candidates.isEmpty() ? beans.endingWith("DataSource") : candidates)
         .flatMap(bean -> of(bean, LONGEST_CHAIN));
+  }
+
+  /** Returns the factory that is named like a persistence unit, or whose method sets that name. */
+  private Optional<Bean> factoryOfUnit(String unit) {
+    return entityManagerFactories().stream()
+        .filter(
+            factory ->
+                factory.names().contains(unit)
+                    || factory
+                        .method()
+                        .find(Expression.Call.class)
+                        .filter(call -> UNIT_SETTERS.contains(call.name()))
+                        .flatMap(call -> call.arguments().stream())
+                        .flatMap(
+                            name ->
+                                new AnnotationValue(name, factory.method().owner()).text().stream())
+                        .anyMatch(unit::equals))
+        .findFirst();
   }
 
   private List<Bean> entityManagerFactories() {

@@ -226,10 +226,7 @@ record InboxSurvey(FlowCode code, EventIds ids, List<Event> work, Event access) 
   }
 
   private Stream<Surroundings.Transaction> transactionsAround(Event event) {
-    return new Surroundings(code, event)
-        .outward().stream()
-            .filter(Surroundings.Transaction.class::isInstance)
-            .map(Surroundings.Transaction.class::cast);
+    return new Surroundings(code, event).intendedTransactions();
   }
 
   /** Returns whether a transaction begins in the body of {@code host}, or in what that calls. */
@@ -295,6 +292,7 @@ record InboxSurvey(FlowCode code, EventIds ids, List<Event> work, Event access) 
     return ids.entry()
         .owner()
         .project()
-        .mentions("entityManagerFactoryRef", "jdbcOperationsRef", "SqlSessionFactory");
+        .mentions(
+            "LocalContainerEntityManagerFactoryBean", "jdbcOperationsRef", "SqlSessionFactory");
   }
 }

@@ -44,6 +44,39 @@ record Surroundings(FlowCode code, Event call) {
         .toList();
   }
 
+  /**
+   * Returns the transactions of the database, and those of annotations that name no manager and get
+   * Kafka's. These become the database's once {@code transaction-manager-mismatch} is cured.
+   */
+  Stream<Transaction> intendedTransactions() {
+    Stream<Transaction> unnamed =
+        call.frame().entered().stream()
+            .flatMap(
+                method ->
+                    code.advisers().stream()
+                        .flatMap(adviser -> adviser.transactions(method, frameOf(method)).stream())
+                        .filter(AroundAdvice.Transaction.class::isInstance)
+                        .map(AroundAdvice.Transaction.class::cast)
+                        .filter(advice -> namesNoManager(method, advice.site()))
+                        .map(advice -> new Transaction(method.declaration().site(), advice)));
+    return Stream.concat(transactions().map(Transaction.class::cast), unnamed);
+  }
+
+  /** Returns whether an annotation names no manager. The value of JTA's is a propagation. */
+  private static boolean namesNoManager(MethodSymbol method, Site annotation) {
+    return method
+        .annotationsWithOwner()
+        .filter(each -> each.site().equals(annotation))
+        .anyMatch(
+            each ->
+                each.member("transactionManager").isEmpty()
+                    && (each.member("value").isEmpty()
+                        || method
+                            .owner()
+                            .annotationTypes(List.of(each))
+                            .noneMatch(type -> type.startsWith("org.springframework."))));
+  }
+
   private Stream<Site> calls() {
     return Stream.concat(call.frame().path().stream().map(CallStep::site), Stream.of(call.site()));
   }

@@ -18,7 +18,7 @@ import java.util.Optional;
  * Follows a value from the parameter of an SQL statement into its column, and back out of a query
  * by the same key. So a retry that reads a stored outcome takes the branches of its first run.
  */
-final class StoredValues {
+final class RecalledValues {
   private final Machine machine;
 
   /** The parameters of each query of JPA or JdbcClient, which a chain of calls has bound. */
@@ -43,7 +43,7 @@ final class StoredValues {
     }
   }
 
-  StoredValues(Machine machine) {
+  RecalledValues(Machine machine) {
     this.machine = machine;
   }
 
@@ -97,11 +97,17 @@ final class StoredValues {
     Map<String, Val> asked = valuesOf(placeholders.keys(), placeholders, call);
     if (value == null || asked.size() < placeholders.keys().size() || !given.covers(asked)) {
       return Optional.empty();
-    } else if (check.selection().demandsRow()) {
-      return Optional.of(value);
+    }
+    // As for the field of a loaded entity, only data that the code may have left out can be null.
+    Val stored =
+        value instanceof Data data && !data.is(Data.ANSWER | Data.PERHAPS)
+            ? data.with(Data.FILLED)
+            : value;
+    if (check.selection().demandsRow()) {
+      return Optional.of(stored);
     }
     Data result = answer.with(Data.STALE);
-    results.put(result, value);
+    results.put(result, stored);
     return Optional.of(result);
   }
 
