@@ -266,10 +266,13 @@ final class Databases implements CallObserver {
                     .filter(field -> !field.annotations().isEmpty()))
             .filter(point -> ACCESSES.stream().anyMatch(point.type().name()::endsWith))
             .toList();
-    Optional<String> receiver =
-        Syntax.receiverAt(call.site(), call.frame()).flatMap(Expression::variableName);
+    Optional<String> field =
+        Syntax.receiverAt(call.site(), call.frame())
+            .flatMap(receiver -> Syntax.typed(receiver, call.frame()).ownField())
+            .map(own -> own.declaration().name());
+    // A parameter of the constructor is taken to fill the field of its name.
     List<Variable> called =
-        points.stream().filter(point -> receiver.equals(Optional.of(point.name()))).toList();
+        points.stream().filter(point -> field.equals(Optional.of(point.name()))).toList();
     List<Optional<String>> found =
         (called.isEmpty() ? points : called)
             .stream().map(point -> ofInjected(point, owner)).distinct().toList();

@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.ir.TypeName;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.FixContext.EventId;
+import dev.eoslint.analyzer.model.FreeNames;
 import dev.eoslint.analyzer.model.InboxCall;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -115,11 +116,8 @@ record EventIds(MethodSymbol entry, boolean copiesRecord) {
                 method.declaration().parameters().stream().map(Variable::name),
                 method.locals().stream().map(local -> local.declaration().name()))
             .collect(Collectors.toSet());
-    return Stream.iterate(1, number -> number + 1)
-        .map(number -> number == 1 ? name : name + number)
-        .filter(each -> !used.contains(each) && method.owner().fieldInScope(each).isEmpty())
-        .findFirst()
-        .orElseThrow();
+    return FreeNames.choose(
+        each -> used.contains(each) || method.owner().field(each).isPresent(), name);
   }
 
   private static EventId positionOf(String record) {
