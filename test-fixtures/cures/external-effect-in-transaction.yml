@@ -1,6 +1,6 @@
 - name: sends the position of the record in an HttpEntity
   fixture: rest-template-built-in-the-call
-  advice: headers.set("Idempotency-Key",
+  advice: keyHeaders.set("Idempotency-Key",
   edits:
     - file: OrderListener.java
       old: 'builder.build()'
@@ -18,7 +18,7 @@
 
 - name: fills headers that are never sent
   fixture: rest-template-built-in-the-call
-  advice: headers.set("Idempotency-Key",
+  advice: keyHeaders.set("Idempotency-Key",
   stays: true
   edits:
     - file: OrderListener.java
@@ -35,7 +35,7 @@
 
 - name: sends a random key
   fixture: rest-template-built-in-the-call
-  advice: headers.set("Idempotency-Key",
+  advice: keyHeaders.set("Idempotency-Key",
   stays: true
   edits:
     - file: OrderListener.java

@@ -18,7 +18,7 @@
 
 - name: passes on the id from a record header
   fixture: alert-in-a-promised-pipeline
-  advice: new HttpEntity<>(body, headers)
+  advice: new HttpEntity<>(body, keyHeaders)
   edits:
     - {file: Arrivals.java, old: 'on(String ferry', new: 'on(String ferry, @Header("event-id") String eventId'}
     - {file: Arrivals.java, old: 'raiseAlert(ferry', new: 'raiseAlert(ferry, eventId'}

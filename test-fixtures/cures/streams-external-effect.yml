@@ -24,7 +24,7 @@
 
 - name: sends the header in an HttpEntity
   fixture: rest-template-in-spring-topology
-  advice: new HttpEntity<>(body, headers)
+  advice: new HttpEntity<>(body, keyHeaders)
   edits:
     - {file: ParcelTopology.java, old: 'declare(parcel', new: 'declare(parcel, parcel + "-" + place'}
     - {file: ParcelTopology.java, old: 'declare(String parcel', new: 'declare(String parcel, String eventId'}
