@@ -19,7 +19,7 @@ final class Repair {
   private static final String WRITES = "<database writes>";
   private static final Pattern PARAMETER = Pattern.compile("// Add a parameter to \\S+ (.*)");
   private static final Pattern SCRIPT_TO_RUN =
-      Pattern.compile("with the statement in (\\S+\\.sql)");
+      Pattern.compile("(?s)Wrote (\\S+/(\\S+\\.sql)).*with the statement in \\2");
   private static final Pattern FIELD = Pattern.compile("(?m)^(@Autowired .*;).*\\n");
   private static final Pattern BLANK = Pattern.compile("(?<![\\w.])<([a-z][^<>\\n]*)>");
   private static final Pattern OUTCOME = Pattern.compile("String (\\w+) =\\s+\\w+\\.once\\(");
