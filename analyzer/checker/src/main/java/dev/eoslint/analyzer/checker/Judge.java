@@ -179,7 +179,9 @@ final class Judge {
     }
     complete &= run.end() != Run.End.OUT_OF_BUDGET;
     for (Harm harm : runner.harms(scenario).all()) {
-      if (checkedFailures(scenario).findAny().isPresent() && !isOfCommittedMark(harm, run)) {
+      if (checkedFailures(scenario).findAny().isPresent()
+          && !isOfCommittedMark(harm, run)
+          && !isOfCommittedWrite(harm, scenario, run)) {
         continue;
       }
       Blame blame = refined(harm, scenario, run);
@@ -233,6 +235,14 @@ final class Judge {
     return scenario.faults().stream()
         .map(Fault::step)
         .filter(step -> step != null && step.action() instanceof Step.Throws);
+  }
+
+  /** Returns whether a checked exception has committed a write without its later mark. */
+  private boolean isOfCommittedWrite(Harm harm, Scenario scenario, Run run) {
+    return run.checkedCommit().isPresent()
+        && harm.step().action() instanceof Step.Access write
+        && write.relational()
+        && refined(harm, scenario, run).cause() == Cause.MARKED_LATE;
   }
 
   private static boolean isOfCommittedMark(Harm harm, Run run) {
