@@ -22,11 +22,11 @@ final class CommandRun {
   /** The names of all commands. */
   static final List<String> COMMANDS =
       List.of(
+          "add-inbox",
           "baseline",
           "check",
           "explain",
           "fix",
-          "inbox",
           "lsp",
           "map",
           "rules",
@@ -105,11 +105,11 @@ final class CommandRun {
 
   private Command command(String name, Supplier<Linter> linter, Surroundings surroundings) {
     return switch (name) {
+      case "add-inbox" -> new InboxCommand(linter, surroundings);
       case "baseline" -> new BaselineCommand(linter, surroundings);
       case "check" -> new CheckCommand(linter, surroundings, ownJars);
       case "explain" -> new ExplainCommand(linter, surroundings);
       case "fix" -> new FixCommand(linter, surroundings);
-      case "inbox" -> new InboxCommand(linter, surroundings);
       case "lsp" -> new LspCommand(linter, surroundings, ownJars);
       case "map" -> new MapCommand(linter, surroundings);
       case "rules" -> new RulesCommand(linter, surroundings);

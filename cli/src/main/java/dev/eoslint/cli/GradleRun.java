@@ -66,7 +66,7 @@ record GradleRun(GradleValues values, Supplier<Linter> linter, Surroundings surr
               : Optional.of("An input or a report has changed.");
       case "baseline" -> baseline();
       case "fix" -> fix();
-      case "inbox" -> inbox();
+      case "add-inbox" -> inbox();
       case "map" -> map();
       case "why" -> why();
       case "explain" -> explain();

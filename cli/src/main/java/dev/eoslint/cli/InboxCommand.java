@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 record InboxCommand(Supplier<Linter> linter, Surroundings surroundings) implements Command {
   private static final Usage USAGE =
       new Usage(
-          "inbox",
+          "add-inbox",
           "[OPTIONS] [PATH...]",
           List.of(
               "Adds the class that lets a listener write to its database once.",

@@ -57,7 +57,7 @@ final class GradleRunTest {
   void writesTheInboxClass() throws IOException {
     project.write("orders/src/main/java/shop/Points.java", InboxCommandTest.LISTENER);
 
-    assertThat(run("inbox")).isEmpty();
+    assertThat(run("add-inbox")).isEmpty();
     assertThat(printed()).contains("Wrote src/main/java/shop/KafkaInbox.java", "Before you deploy");
   }
 

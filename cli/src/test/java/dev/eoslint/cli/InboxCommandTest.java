@@ -70,6 +70,6 @@ final class InboxCommandTest {
   }
 
   private Call.Outcome run() {
-    return Call.in(root).with(ScratchProject::linter).run("inbox");
+    return Call.in(root).with(ScratchProject::linter).run("add-inbox");
   }
 }

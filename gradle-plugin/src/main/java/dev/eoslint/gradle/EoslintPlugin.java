@@ -50,7 +50,7 @@ public final class EoslintPlugin implements Plugin<Project> {
     TaskProvider<InboxTask> inbox =
         add(
             project,
-            "eoslintInbox",
+            "eoslintAddInbox",
             InboxTask.class,
             "Adds the class that lets a listener write to its database once.");
     TaskProvider<BaselineTask> baseline =

@@ -11,6 +11,6 @@ public abstract class InboxTask extends EoslintTask {
   /** Does the work. */
   @TaskAction
   public void write() throws IOException {
-    run("inbox");
+    run("add-inbox");
   }
 }

@@ -15,7 +15,7 @@ import org.apache.maven.project.ProjectDependenciesResolver;
  * Adds the class that lets a listener write to its database once. Writes each inbox class that a
  * finding in the built modules names, and adds its table to the schema. It overwrites nothing.
  */
-@Mojo(name = "inbox", aggregator = true, threadSafe = true)
+@Mojo(name = "add-inbox", aggregator = true, threadSafe = true)
 public final class InboxMojo extends AnalysisMojo {
   private final Build build;
 

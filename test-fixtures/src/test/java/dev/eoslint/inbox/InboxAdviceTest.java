@@ -32,7 +32,7 @@ final class InboxAdviceTest {
 
     assertThat(finding.fix())
         .isEqualTo(
-            "Add the class KafkaInbox with 'eoslint inbox' (mvn eoslint:inbox, gradle eoslintInbox)."
+            "Add the class KafkaInbox with 'eoslint add-inbox' (mvn eoslint:add-inbox, gradle eoslintAddInbox)."
                 + " In bill(), move the database writes into inbox.runOnce(), and then send.");
     assertThat(codeOf(finding))
         .isEqualTo(
@@ -113,7 +113,7 @@ final class InboxAdviceTest {
                     "void bill(Order order) { ADD ledger.update(\"UPDATE books SET sum = sum + 1\"); } @Autowired @Qualifier(\"ledger\") JdbcTemplate ledger;",
                     Billing.TWO_DATABASES));
 
-    assertThat(finding.fix()).startsWith("In one transaction of each database");
+    assertThat(finding.fix()).startsWith("In each database that it writes to");
     assertThat(finding.remedy().snippet()).isEmpty();
   }
 
@@ -131,7 +131,7 @@ final class InboxAdviceTest {
       textBlock =
           """
           basePackages = "shop"             | private LedgerKafkaInbox inbox
-          basePackageClasses = Invoice.class | In one transaction of
+          basePackageClasses = Invoice.class | In each database that it writes to
           """)
   void followsRepositoriesToTheirFactoryOrGivesNoCode(String scope, String part)
       throws IOException {
@@ -157,7 +157,7 @@ final class InboxAdviceTest {
     Billing service =
         new Billing(root, true)
             .listening(
-                "void bill(Order order) { em.persist(new Invoice(order.customer())); } @PersistenceContext(unitName = \"ledger\") EntityManager em;",
+                "void bill(Order order) { em.find(Account.class, order.customer()).credit -= 1; em.persist(new Invoice(order.customer())); } @PersistenceContext(unitName = \"ledger\") EntityManager em;",
                 Billing.TWO_DATABASES
                     + "@Configuration class Ledger { @Bean LocalContainerEntityManagerFactoryBean books(Builder of, @Qualifier(\"ledgerDb\") DataSource db) { return of.dataSource(db).persistenceUnit(\"ledger\").build(); } }");
 

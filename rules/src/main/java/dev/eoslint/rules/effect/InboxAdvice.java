@@ -108,7 +108,7 @@ record InboxAdvice(EventKey key, KafkaApplication application) {
     if (fails(Precondition.WORK_ON_LISTENER_THREAD)) {
       return "Make the writes on the listener's own thread, and in one transaction " + check;
     } else if (fails(Precondition.WRITES_TO_ONE_DATABASE)) {
-      return "In one transaction of each database, " + check;
+      return "In each database that it writes to, and in one transaction, " + check;
     }
     return inbox()
             .flatMap(InboxCall::apart)

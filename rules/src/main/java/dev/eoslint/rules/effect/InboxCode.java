@@ -22,7 +22,7 @@ record InboxCode(InboxCall call, EventKey key, Optional<String> outcome) {
     String adding =
         call.type().exists()
             ? ""
-            : "Add the class %s with 'eoslint inbox' (mvn eoslint:inbox, gradle eoslintInbox). "
+            : "Add the class %s with 'eoslint add-inbox' (mvn eoslint:add-inbox, gradle eoslintAddInbox). "
                 .formatted(call.type().name());
     String sending =
         outcome.isPresent() ? ", and then send its outcome" : key.sends() ? ", and then send" : "";

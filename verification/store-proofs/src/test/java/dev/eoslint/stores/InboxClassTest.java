@@ -25,7 +25,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.transaction.TransactionStatus;
 
-/** Calls the class that {@code eoslint inbox} writes, in its forms for JPA and for JDBC. */
+/** Calls the class that {@code eoslint add-inbox} writes, in its forms for JPA and for JDBC. */
 @Tag("slow")
 @Timeout(value = 3, unit = MINUTES)
 final class InboxClassTest {

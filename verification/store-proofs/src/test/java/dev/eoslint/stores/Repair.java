@@ -54,7 +54,7 @@ final class Repair {
   }
 
   void apply() throws IOException, Unclear {
-    if (findings.stream().anyMatch(finding -> printed(finding).contains("eoslint inbox"))) {
+    if (findings.stream().anyMatch(finding -> printed(finding).contains("eoslint add-inbox"))) {
       writeInbox();
     }
     List<String> forListener = snippets(IS_BEAN.negate());
@@ -75,9 +75,9 @@ final class Repair {
 
   /** Runs the command. A statement that it leaves to the user goes into the service's script. */
   private void writeInbox() throws IOException, Unclear {
-    InProcess command = InProcess.run(project.root(), "inbox");
+    InProcess command = InProcess.run(project.root(), "add-inbox");
     if (command.exitCode() != 0) {
-      throw new Unclear("'eoslint inbox' has failed: " + command.err());
+      throw new Unclear("'eoslint add-inbox' has failed: " + command.err());
     }
     Matcher script = SCRIPT_TO_RUN.matcher(command.out() + command.err());
     if (script.find() && billing.choices().schemaTool() == SchemaTool.SCHEMA_SQL) {

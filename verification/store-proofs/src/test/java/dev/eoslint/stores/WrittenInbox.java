@@ -28,7 +28,9 @@ import org.springframework.orm.jpa.SharedEntityManagerCreator;
 import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** The class that {@code eoslint inbox} writes for a service, on the tables of its migrations. */
+/**
+ * The class that {@code eoslint add-inbox} writes for a service, on the tables of its migrations.
+ */
 final class WrittenInbox implements AutoCloseable {
 
   private static final String INSERT = "INSERT INTO payments (amount) VALUES (5)";
@@ -44,7 +46,7 @@ final class WrittenInbox implements AutoCloseable {
       throws IOException, ReflectiveOperationException {
     this.database = database;
     Project project = new Trial(plainService(server, client), root).project();
-    InProcess command = InProcess.run(root, "inbox");
+    InProcess command = InProcess.run(root, "add-inbox");
     assertThat(command.exitCode()).as(command.err()).isZero();
     try (Stream<Path> migrations = Files.list(project.resources().resolve("db/migration"))) {
       migrations

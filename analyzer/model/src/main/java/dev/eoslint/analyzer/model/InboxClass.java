@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /**
  * The class that lets a Spring listener do its database work once for each record. The command
- * {@code inbox} writes it into the user's project.
+ * {@code add-inbox} writes it into the user's project.
  *
  * @param exists whether the project has it already
  * @param folder where it goes, relative to the root of the run

@@ -24,7 +24,7 @@ public record Remedy(Optional<Snippet> snippet, Optional<Cause> cause) {
    *
    * @param language its name on a Markdown fence, such as {@code java}
    * @param text its lines, without a common indentation or a final line feed
-   * @param inbox the class that it calls, which the command {@code inbox} writes
+   * @param inbox the class that it calls, which the command {@code add-inbox} writes
    */
   public record Snippet(String language, String text, Optional<InboxClass> inbox) {
     public Snippet(String language, String text) {

@@ -17,7 +17,9 @@ import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.source.Deferred;
+import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -81,8 +83,11 @@ final class Databases implements CallObserver {
   private final SpringBeans beans;
   private final FactCollector facts;
   private final Deferred<Boolean> several = new Deferred<>(this::findSeveral);
-  private final Deferred<Map<String, String>> byPackage = new Deferred<>(this::findRepositories);
+  private final Deferred<List<Scan>> scans = new Deferred<>(this::findScans);
   private final Deferred<Map<String, DatabaseBeans>> all = new Deferred<>(this::describe);
+
+  /** A package whose mappers or Spring Data repositories go to one database, if that is known. */
+  private record Scan(boolean ofMappers, String prefix, Optional<String> database) {}
 
   Databases(SpringBeans beans, FactCollector facts) {
     this.beans = beans;
@@ -146,20 +151,18 @@ final class Databases implements CallObserver {
             .filter(other -> called.contains(other.method().declaration().name())));
   }
 
-  /** Returns the database of the repositories or mappers under each package. */
-  private Map<String, String> findRepositories() {
-    Map<String, String> found = new LinkedHashMap<>();
-    for (String scan : SCANS) {
-      for (TypeSymbol type : beans.typesMentioning(scan)) {
-        type.declaration()
-            .annotation(scan)
-            .ifPresent(
-                annotation ->
-                    ofScan(annotation, type)
-                        .ifPresent(
-                            database ->
-                                packagesOf(annotation, type)
-                                    .forEach(base -> found.put(base + ".", database))));
+  /** Returns the scans for repositories and mappers. */
+  private List<Scan> findScans() {
+    List<Scan> found = new ArrayList<>();
+    for (String name : SCANS) {
+      for (TypeSymbol type : beans.typesMentioning(name)) {
+        for (Annotation scan : type.declaration().annotation(name).stream().toList()) {
+          packagesOf(scan, type)
+              .forEach(
+                  base ->
+                      found.add(
+                          new Scan(name.equals("MapperScan"), base + ".", ofScan(scan, type))));
+        }
       }
     }
     return found;
@@ -176,8 +179,7 @@ final class Databases implements CallObserver {
 
   /** Returns the packages that a scan names by their text, or else that of its class. */
   private static List<String> packagesOf(Annotation scan, TypeSymbol owner) {
-    if (Stream.of("includeFilters", "excludeFilters", "annotationClass", "basePackageClasses")
-        .anyMatch(member -> scan.member(member).isPresent())) {
+    if (scan.member("basePackageClasses").isPresent()) {
       return List.of();
     }
     List<AnnotationValue> named =
@@ -201,7 +203,7 @@ final class Databases implements CallObserver {
       facts.trace().meanings().hasDatabases(all.get());
       ofTemplate(call)
           .or(() -> ofHolder(call))
-          .or(() -> ofRepository(call.typeName()))
+          .or(() -> ofRepository(call))
           .or(() -> ofComponent(call))
           .ifPresentOrElse(
               database ->
@@ -356,12 +358,18 @@ final class Databases implements CallObserver {
         .anyMatch(source.method().declaration()::hasAnnotation);
   }
 
-  private Optional<String> ofRepository(String type) {
-    List<String> found =
-        byPackage.get().entrySet().stream()
-            .filter(entry -> type.startsWith(entry.getKey()))
-            .map(Map.Entry::getValue)
+  /** Returns the database of a repository or mapper, if all scans that can find it agree. */
+  private Optional<String> ofRepository(Invocation call) {
+    boolean mapper =
+        call.type().flatMap(JavaType::symbol).stream()
+            .flatMap(TypeSymbol::allSuperTypes)
+            .noneMatch(parent -> parent.name().startsWith("org.springframework.data."));
+    List<Optional<String>> found =
+        scans.get().stream()
+            .filter(scan -> scan.ofMappers == mapper && call.typeName().startsWith(scan.prefix))
+            .map(Scan::database)
+            .distinct()
             .toList();
-    return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
+    return found.size() == 1 ? found.get(0) : Optional.empty();
   }
 }

@@ -38,8 +38,7 @@ record InboxSurvey(FlowCode code, EventIds ids, List<Event> work, Event access) 
       Set.of("getConnection", "createEntityManager", "openSession");
 
   Optional<InboxCall> find(StoreSetup stores) {
-    List<String> databases =
-        writes().map(write -> meanings().databaseAt(placeOf(write))).distinct().toList();
+    List<String> databases = writes().flatMap(this::databasesOf).distinct().toList();
     Optional<DatabaseBeans> database =
         databases.stream()
             .flatMap(each -> Stream.ofNullable(meanings().databases().get(each)))
@@ -82,6 +81,20 @@ record InboxSurvey(FlowCode code, EventIds ids, List<Event> work, Event access) 
             Precondition.WORK_ON_LISTENER_THREAD.is(isOnListenerThread()),
             Precondition.WRITES_JOIN_TRANSACTION.holdsIf(apart.isEmpty()),
             Precondition.WRITES_TO_ONE_DATABASE.is(oneDatabase)));
+  }
+
+  /** Returns the database of a write. A changed entity belongs to one that the listener asks. */
+  private Stream<String> databasesOf(Event write) {
+    Place place = placeOf(write);
+    if (meanings().writeAt(place).filter(Step.Write::bySetter).isEmpty()) {
+      return Stream.of(meanings().databaseAt(place));
+    }
+    return meanings()
+        .accesses()
+        .filter(
+            lookup -> passes(wayTo(lookup), ids.entry()) && meanings().checkAt(lookup).isPresent())
+        .map(meanings()::databaseAt)
+        .sorted();
   }
 
   private CallMeanings meanings() {
@@ -135,15 +148,17 @@ record InboxSurvey(FlowCode code, EventIds ids, List<Event> work, Event access) 
     return meanings()
         .accesses()
         .filter(wanted)
-        .map(
-            place ->
-                Stream.concat(place.path().stream().map(CallStep::site), Stream.of(place.site()))
-                    .toList())
+        .map(InboxSurvey::wayTo)
         .filter(way -> passes(way, ids.entry()));
   }
 
   private static List<Site> wayTo(Event event) {
     return FixSurvey.wayTo(event).toList();
+  }
+
+  private static List<Site> wayTo(Place place) {
+    return Stream.concat(place.path().stream().map(CallStep::site), Stream.of(place.site()))
+        .toList();
   }
 
   private static Place placeOf(Event event) {
