@@ -22,7 +22,7 @@ final class ParameterListTest {
   private static final Path PAGE = Path.of("..", "docs", "reference", "maven.md");
   private static final Pattern ROW =
       Pattern.compile("(?m)^\\| `(\\w+)` \\| `([\\w.]+)` \\| ([^|]+) \\|");
-  private static final Pattern GOAL = Pattern.compile("`(\\w+)`");
+  private static final Pattern GOAL = Pattern.compile("`([\\w-]+)`");
 
   @Test
   void everyParameterOfEveryGoalIsListed() throws IOException, XmlPullParserException {

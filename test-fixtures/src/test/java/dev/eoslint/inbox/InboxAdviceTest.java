@@ -49,6 +49,29 @@ final class InboxAdviceTest {
       delimiter = '|',
       textBlock =
           """
+          void bill(Order order) { KNOWN ADD SEND }                                | order.eventId() + "@" + record.partition() + "-" + record.offset() | for which nothing is sent
+          void bill(Order order, ConsumerRecord<?, ?> in) { KNOWN ADD SEND }       | order.eventId() + "@" + in.partition() + "-" + in.offset()         | for which nothing is sent
+          void bill(List<Order> all) { for (Order order : all) { KNOWN ADD SEND } } | order.eventId(), ()                                               | then sends twice
+          """)
+  void leavesAnEventThatIsPublishedTwiceToTheCheckOfTheListener(
+      String listener, String id, String remark) throws IOException {
+    String known =
+        "if (jdbc.update(\"INSERT INTO seen (id) VALUES (?) ON CONFLICT DO NOTHING\", order.eventId()) == 0) { %s; }"
+            .formatted(listener.contains("for (") ? "continue" : "return");
+
+    Billing service = new Billing(root, false).listening(listener.replace("KNOWN", known), "");
+
+    assertThat(service.failing())
+        .filteredOn(finding -> finding.rule().equals("duplicate-check-skips-send"))
+        .singleElement()
+        .satisfies(finding -> assertThat(codeOf(finding)).contains(".once(", id, remark));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
           void bill(Order order) { if (jdbc.queryForObject("SELECT credit FROM accounts", Long.class) > 0) { ADD } SEND } | String outcome = inbox.once(
           void bill(Order order) { String outcome, inbox; try { ADD SEND } catch (Refusal low) { kafka.send("no", ""); } } | String outcome2 = inbox2.once(
           void bill(Order order) { try { ADD SEND } catch (Refusal low) { kafka.send("no", ""); } }                 | Catch a rejection around this call

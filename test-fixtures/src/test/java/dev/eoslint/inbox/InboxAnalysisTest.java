@@ -56,6 +56,10 @@ final class InboxAnalysisTest {
         "void bill(Order order) { String outcome = inbox.once(ID, () -> { if (LOW) { return null; } DEBIT return \"paid\"; }); if (outcome != null) { SEND } }",
         "void bill(Order order) { inbox.runOnce(ID, () -> { ADD }); inbox.runOnce(\"Billing.debit:\" + order.eventId(), () -> { DEBIT }); SEND }",
         "void bill(Order order) { try { inbox.runOnce(ID, () -> till.demand(order)); SEND } catch (Refusal low) { inbox.runOnce(\"Billing.refuse:\" + order.eventId(), () -> { ADD }); kafka.send(\"declined\", \"\"); } }",
+        "void bill(Order order) { String outcome = inbox.once(ID, () -> { ADD return luck.nextDouble() > 0.1 ? \"paid\" : \"declined\"; }); if (outcome.equals(\"paid\")) { SEND } } Random luck = new Random(); ",
+        "void bill(Order order) { String outcome = inbox.once(ID, () -> { try { rest.put(\"https://pay.example/\" + order.eventId(), order); ADD return \"paid\"; } catch (org.springframework.web.client.HttpClientErrorException refused) { return \"declined\"; } }); kafka.send(outcome.equals(\"paid\") ? \"paid\" : \"declined\", order.customer()); } @Autowired org.springframework.web.client.RestTemplate rest; ",
+        "void bill(Order order) { String outcome = inbox.once(ID, () -> { try { rest.put(\"https://pay.example/\" + order.eventId(), order); ADD return \"paid\"; } catch (org.springframework.web.client.ResourceAccessException down) { return \"failed\"; } }); if (outcome.equals(\"paid\")) { SEND } else { kafka.send(\"billed\", \"failed\"); } } @Autowired org.springframework.web.client.RestTemplate rest; ",
+        "void bill(Order order, ConsumerRecord<?, ?> in) { String outcome = inbox.once(ID + \"@\" + in.partition() + \"-\" + in.offset(), () -> { if (jdbc.update(\"INSERT INTO seen (id) VALUES (?) ON CONFLICT DO NOTHING\", order.eventId()) == 0) { return \"known\"; } ADD return \"paid\"; }); if (outcome.equals(\"paid\")) { SEND } }",
         "void bill(Order order) throws IOException { inbox.runOnce(ID, () -> { ADD Files.readString(Path.of(\"rate\")); DEBIT }); SEND }",
         "void bill(Order order) { inbox.runOnce(ID, () -> { for (String item : order.items()) { ADD } }); SEND }",
         "void bill(Order order, ConsumerRecord<?, ?> in) { inbox.runOnce(\"Billing.bill:\" + in.topic() + \"-\" + in.partition() + \"-\" + in.offset(), () -> { ADD }); SEND }",
@@ -69,6 +73,7 @@ final class InboxAnalysisTest {
     return forBothClients(
         "void bill(Order order) { inbox.runOnce(ID, () -> { ADD SEND }); }",
         "void bill(Order order) { inbox.runOnce(ID, () -> { DEBIT }); ADD SEND }",
+        "void bill(Order order) { String outcome = inbox.once(ID, () -> { try { rest.put(\"https://pay.example/\" + order.eventId(), order); ADD return \"paid\"; } catch (org.springframework.web.client.ResourceAccessException down) { return \"paid\"; } }); if (outcome.equals(\"paid\")) { SEND } } @Autowired org.springframework.web.client.RestTemplate rest; ",
         "void bill(Order order) { inbox.runOnce(ID, () -> { DEBIT }); inbox.runOnce(ID, () -> { ADD }); SEND }",
         "void bill(Order order) { inbox.runOnce(UUID.randomUUID().toString(), () -> { ADD }); SEND }",
         "void bill(Order order) { inbox.runOnce(\"Billing.bill\", () -> { ADD }); SEND }",

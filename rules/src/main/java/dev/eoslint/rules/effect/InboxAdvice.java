@@ -6,7 +6,6 @@ import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.FailureDomain;
 import dev.eoslint.analyzer.model.FixContext;
 import dev.eoslint.analyzer.model.Flow;
-import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.InboxCall;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Precondition;
@@ -29,7 +28,7 @@ record InboxAdvice(EventKey key, KafkaApplication application) {
    * settles that.
    */
   Advice forWrite(Effect write) {
-    if (isGuarded(write) && commitsAroundCall()) {
+    if (write.hasDuplicateCheck() && commitsAroundCall()) {
       return Advice.of(
               "Make this write in the transaction that stores the record as processed. If a repeat is safe, as for a count of attempts, declare that in .eoslint.yml.")
           .showing(Optional.of(SettingsEntry.snippetOf(write)));
@@ -93,6 +92,9 @@ record InboxAdvice(EventKey key, KafkaApplication application) {
   private boolean needsOutcome() {
     return inbox().filter(InboxCall::decidesSends).isPresent()
         || sendsAfterRequest()
+        || (key.sends()
+            && hasDuplicateCheck()
+            && inbox().filter(call -> !call.field().exists()).isPresent())
         || suffers(ProvenHarm.Kind.OTHER_OUTCOME)
         || (key.sends() && suffers(ProvenHarm.Kind.RETRY_THROWS));
   }
@@ -130,14 +132,21 @@ record InboxAdvice(EventKey key, KafkaApplication application) {
       remarks.add(
           call.joins()
               ? "Return a rejection as the outcome: an exception rolls the whole transaction back"
-              : "Catch a rejection around this call, not in the lambda, so that it undoes the writes");
+              : "Catch a rejection around this call, so that it undoes the writes; rethrow other failures");
     }
     if (hasDuplicateCheck() && !call.field().exists()) {
       remarks.add(
           "Move your own duplicate check into the lambda too: it knows the earlier records");
+      if (key.sends()) {
+        remarks.add(
+            call.id().code().filter(FixContext.EventId::isOffset).isPresent()
+                ? "Where it finds a duplicate, return an outcome for which nothing is sent"
+                : "An event that is published twice then sends twice: make the outgoing id from its id");
+      }
     }
     if (sendsAfterRequest()) {
-      remarks.add("Let a request's timeout fail the record: the request may have succeeded");
+      remarks.add(
+          "Let a request's timeout or outage fail the record: it is no outcome, and may have succeeded");
     }
     otherListeners()
         .map("Do the same, each with its own prefix, in "::concat)
@@ -185,20 +194,14 @@ record InboxAdvice(EventKey key, KafkaApplication application) {
         && key.flow().stream()
             .flatMap(flow -> flow.effects().stream())
             .map(Flow.SideEffect::effect)
-            .anyMatch(call -> !call.kind().domain().remembers() && isGuarded(call));
+            .anyMatch(call -> !call.kind().domain().remembers() && call.hasDuplicateCheck());
   }
 
   private boolean hasDuplicateCheck() {
     return key.flow().stream()
         .flatMap(flow -> flow.effects().stream())
         .map(Flow.SideEffect::effect)
-        .anyMatch(effect -> isDatabaseWrite(effect) && isGuarded(effect));
-  }
-
-  private static boolean isGuarded(Effect effect) {
-    return effect.evidence().stream()
-        .anyMatch(
-            each -> each.accepted() && each.kind() == IdempotencyEvidence.Kind.DUPLICATE_CHECK);
+        .anyMatch(effect -> isDatabaseWrite(effect) && effect.hasDuplicateCheck());
   }
 
   /**

@@ -311,11 +311,36 @@ final class Losses {
                         && usual.topic().equals(again.topic()));
   }
 
+  /**
+   * Returns whether a retry finds what a delivery stored after it had handled a failure, and makes
+   * a send that no success leads to. It finishes the work of that handler.
+   */
+  private boolean sendsStoredFailure(RunEvent done, History history) {
+    int record = done.records();
+    int end = history.events().lastIndexOf(done);
+    int delivered = history.last(0, end, History.is(Kind.DELIVERED, record));
+    int stored =
+        history.last(
+            0,
+            delivered,
+            History.is(Kind.DONE, record)
+                .and(
+                    event -> event.step() != null && event.step().action() instanceof Step.Access));
+    return Objects.requireNonNull(done.step()).action() instanceof Step.Send
+        && Integer.bitCount(record) == 1
+        && stored >= 0
+        && history.first(delivered, end, History.is(Kind.FOUND, record)) >= 0
+        && history.last(0, stored, History.is(Kind.HANDLED, record))
+            > history.last(0, stored, History.is(Kind.DELIVERED, record))
+        && !runner.expect(scenario.routeOf(record)).possible().contains(done.step());
+  }
+
   private boolean replaces(Step other, Step missing, RunEvent done, History history) {
     return !releases(other)
         && runner.keepsRecord(other)
         && (((done.detail() == Detail.IN_HANDLER || continuesHandler(done, history))
                 && !onlyAnswersAgain(done, history))
+            || sendsStoredFailure(done, history)
             || (missing.action() instanceof Step.Send send
                 ? other.action() instanceof Step.Send instead
                     && instead.topic().equals(send.topic())

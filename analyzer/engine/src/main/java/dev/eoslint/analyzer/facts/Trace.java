@@ -241,7 +241,10 @@ public final class Trace {
   public Optional<ManagerLookup> kafkaByDefault(TracedStep step) {
     Optional<TransactionBoundary> database = step.transactions().database();
     if (database.isPresent()) {
-      return Optional.ofNullable(kafkaTemplates.get(database.get().site()));
+      // An annotation that cannot work as it is counts as the database's, as it will after its fix.
+      Site opened = database.get().site();
+      return Optional.ofNullable(kafkaTemplates.get(opened))
+          .or(() -> outermost(kafkaByDefault, step.frame()).filter(it -> it.site().equals(opened)));
     }
     return outermost(kafkaByDefault, step.frame())
         .or(

@@ -108,6 +108,14 @@ public record Effect(
         && evidence.stream().noneMatch(IdempotencyEvidence::accepted);
   }
 
+  /** Returns whether a duplicate check skips it in a retry. */
+  @Internal
+  public boolean hasDuplicateCheck() {
+    return evidence.stream()
+        .anyMatch(
+            each -> each.accepted() && each.kind() == IdempotencyEvidence.Kind.DUPLICATE_CHECK);
+  }
+
   /**
    * Returns what guards it in other systems than its own, when nothing else does and its own system
    * could: a crash between the two steps leaves one of them done and the other one not.

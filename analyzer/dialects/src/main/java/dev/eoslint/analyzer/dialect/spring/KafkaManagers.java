@@ -36,6 +36,7 @@ final class KafkaManagers {
   private final Deferred<Boolean> together;
   private final Deferred<Optional<String>> unread;
   private final Deferred<Boolean> tied = new Deferred<>(this::findTie);
+  private final Deferred<Boolean> failsRepositories = new Deferred<>(this::findFailedRepositories);
   private final Deferred<Kind> byDefault = new Deferred<>(this::findDefault);
 
   KafkaManagers(SpringBeans beans, ModuleContext module) {
@@ -56,6 +57,25 @@ final class KafkaManagers {
    * the manager that the fix supplies, so that the first run shows the method's other findings.
    */
   Kind select(Optional<AnnotationValue> name) {
+    return isDisplaced(name) && failsRepositories.get() ? Kind.DATABASE : lookUp(name);
+  }
+
+  /** Returns whether an annotation means the database's manager, and gets Kafka's. */
+  private boolean isDisplaced(Optional<AnnotationValue> name) {
+    return (name.isEmpty() || name.get().text().equals(Optional.of(DEFAULT_NAME)))
+        && lookUp(name) == Kind.KAFKA;
+  }
+
+  /** Returns whether JPA's repositories cannot write at all until their manager is declared. */
+  private boolean findFailedRepositories() {
+    return all().store() == TransactionManagers.Store.JPA
+        && all().lackDatabaseManager()
+        && !tied.get()
+        && !mayHaveUnseenDatabaseManager()
+        && beans.mentions("JpaRepository");
+  }
+
+  private Kind lookUp(Optional<AnnotationValue> name) {
     return name.isEmpty()
         ? byDefault.get()
         : name.get().text().map(this::named).orElse(Kind.UNKNOWN);
@@ -117,7 +137,7 @@ final class KafkaManagers {
   Optional<ManagerLookup> displacementOf(MergedAnnotation annotation) {
     Optional<AnnotationValue> name = ProxyAnnotations.managerName(annotation);
     Optional<String> text = name.flatMap(AnnotationValue::text);
-    return (name.isEmpty() || text.equals(Optional.of(DEFAULT_NAME))) && select(name) == Kind.KAFKA
+    return isDisplaced(name)
         ? displaced(annotation.site(), Seeker.ANNOTATION, text)
         : Optional.empty();
   }

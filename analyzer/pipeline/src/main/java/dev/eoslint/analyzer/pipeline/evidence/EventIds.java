@@ -100,6 +100,34 @@ record EventIds(MethodSymbol entry, boolean copiesRecord) {
             type -> "for (%s %s : %s)".formatted(spelling(type), name, batch.get().name())));
   }
 
+  /**
+   * Adds the position of the record to an id, so that it matches a retry, but not the same event
+   * published twice. The event id stays, since a topic that is created anew reuses offsets.
+   */
+  InboxCall.Id withPosition(InboxCall.Id id) {
+    if (id.batch() || copiesRecord || id.code().filter(code -> !code.isOffset()).isEmpty()) {
+      return id;
+    }
+    Optional<String> record =
+        entry.declaration().parameters().stream()
+            .filter(each -> hasPosition(entry.owner().resolve(each.type())))
+            .map(Variable::name)
+            .findFirst();
+    String name = record.orElseGet(() -> freeName("record", entry));
+    String code =
+        "%1$s + \"@\" + %2$s.partition() + \"-\" + %2$s.offset()"
+            .formatted(id.code().get().code(), name);
+    return new InboxCall.Id(
+        Optional.of(new EventId(code, /* isOffset= */ true)),
+        record.isPresent() ? Optional.empty() : Optional.of(RECORD + "<?, ?> " + name),
+        false,
+        Optional.empty());
+  }
+
+  private static boolean hasPosition(JavaType type) {
+    return Set.of(RECORD, "ConsumerRecordMetadata").contains(type.simpleName());
+  }
+
   private static String spelling(TypeName type) {
     String arguments =
         type.arguments().stream().map(EventIds::spelling).collect(Collectors.joining(", "));
@@ -188,11 +216,7 @@ record EventIds(MethodSymbol entry, boolean copiesRecord) {
                             .stream())
                 .map(code -> new EventId(code, /* isOffset= */ false)),
             variables.stream()
-                .filter(
-                    each ->
-                        !copiesRecord
-                            && Set.of(RECORD, "ConsumerRecordMetadata")
-                                .contains(scope.resolve(each.type()).simpleName()))
+                .filter(each -> !copiesRecord && hasPosition(scope.resolve(each.type())))
                 .map(each -> positionOf(each.name())))
         .findFirst();
   }

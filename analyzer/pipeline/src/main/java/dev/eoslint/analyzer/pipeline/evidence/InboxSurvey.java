@@ -55,10 +55,12 @@ record InboxSurvey(FlowCode code, EventIds ids, List<Event> work, Event access) 
 
   private InboxCall callOf(InboxClass type, Answer oneDatabase) {
     Site place = placeIn(ids.entry(), wayTo(access));
-    InboxCall.Id inEntry = ids.forInbox(place);
+    boolean dropsDuplicates = !fieldFor(type, ids.entry()).exists() && dropsDuplicateSends();
+    InboxCall.Id inEntry =
+        dropsDuplicates ? ids.withPosition(ids.forInbox(place)) : ids.forInbox(place);
     MethodSymbol host =
         access.frame().entered().stream()
-            .filter(method -> !inEntry.batch() && holdsAllWork(method))
+            .filter(method -> !inEntry.batch() && !dropsDuplicates && holdsAllWork(method))
             .filter(method -> isBean(method) && ids.inCallee(method, place).isPresent())
             .reduce((outer, inner) -> inner)
             .orElse(ids.entry());
@@ -81,6 +83,15 @@ record InboxSurvey(FlowCode code, EventIds ids, List<Event> work, Event access) 
             Precondition.WORK_ON_LISTENER_THREAD.is(isOnListenerThread()),
             Precondition.WRITES_JOIN_TRANSACTION.holdsIf(apart.isEmpty()),
             Precondition.WRITES_TO_ONE_DATABASE.is(oneDatabase)));
+  }
+
+  /**
+   * Returns whether the listener sends, and has a duplicate check of its own. That check has to go
+   * on deciding about an event that is published twice, for which the inbox would send again.
+   */
+  private boolean dropsDuplicateSends() {
+    return sends().findAny().isPresent()
+        && relational().map(InboxSurvey::effectOf).anyMatch(Effect::hasDuplicateCheck);
   }
 
   /** Returns the database of a write. A changed entity belongs to one that the listener asks. */

@@ -103,7 +103,7 @@ public final class Accesses {
     if ((effect.filter(Accesses::expectsViolation).isPresent()
             || (write.isPresent()
                 && meanings.uncheckedInsertAt(place).isPresent()
-                && effect.filter(Accesses::seemsGuarded).isPresent()))
+                && effect.filter(Effect::hasDuplicateCheck).isPresent()))
         && write
             .filter(known -> known.change() == Change.UPDATE || known.change() == Change.AMOUNT)
             .isEmpty()) {
@@ -205,16 +205,6 @@ public final class Accesses {
     return effect.repetition() == Effect.Repetition.ADDS_ANOTHER_EFFECT
         ? Repetition.ADDS
         : Repetition.UNDECIDED;
-  }
-
-  /**
-   * Returns whether only the search can tell if a retry gets to an insert. One without any guard
-   * has its own finding.
-   */
-  private static boolean seemsGuarded(Effect insert) {
-    return insert.evidence().stream()
-        .anyMatch(
-            each -> each.accepted() && each.kind() == IdempotencyEvidence.Kind.DUPLICATE_CHECK);
   }
 
   private static boolean expectsViolation(Effect effect) {

@@ -21,6 +21,7 @@ import dev.eoslint.analyzer.model.Effect.Basis;
 import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.FailureDomain;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
+import dev.eoslint.analyzer.model.PassGrounds;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.HashSet;
@@ -102,8 +103,12 @@ public final class EffectReporter implements CallObserver {
           case UNDECIDED -> KafkaTransactions.surround(invocation);
           case READS_ONLY, SAME_END_STATE -> false;
         };
+    boolean overwritesRow =
+        judged.repetition() == Effect.Repetition.SAME_END_STATE
+            && kind.domain() == FailureDomain.RELATIONAL_DATABASE
+            && KafkaTransactions.surround(invocation);
     Supplier<List<IdempotencyEvidence>> guards =
-        needsGuard ? ledger.evidence(kind.domain(), invocation) : List::of;
+        needsGuard || overwritesRow ? ledger.evidence(kind.domain(), invocation) : List::of;
     boolean declared =
         assurances.declared()
             || invocation.type().map(JavaType::name).filter(catalogue::isDeclared).isPresent();
@@ -127,8 +132,17 @@ public final class EffectReporter implements CallObserver {
           withdrawn && judged.repetition() == Effect.Repetition.ADDS_OR_FAILS
               ? Effect.Repetition.UNDECIDED
               : judged.repetition();
+      Optional<PassGrounds.OfCall> grounds =
+          judged.grounds().filter(any -> input.filter(data -> data.mayDiffer(ledger)).isEmpty());
+      // A write whose data may differ in a retry is safe if no retry gets to it.
+      Stream<IdempotencyEvidence> checks =
+          needsGuard
+              ? guards.get().stream()
+              : grounds.isPresent()
+                  ? Stream.empty()
+                  : guards.get().stream().filter(EffectReporter::stopsRetry);
       List<IdempotencyEvidence> evidence =
-          Stream.concat(judged.evidence().stream(), guards.get().stream()).toList();
+          Stream.concat(judged.evidence().stream(), checks).toList();
       return new Effect(
           site,
           kind,
@@ -140,8 +154,12 @@ public final class EffectReporter implements CallObserver {
           withdrawn ? Basis.CODE : judged.basis(),
           declarable,
           WriteJudge.failsOnRetry(site, repetition, evidence),
-          judged.grounds().filter(any -> input.filter(data -> data.mayDiffer(ledger)).isEmpty()));
+          grounds);
     };
+  }
+
+  private static boolean stopsRetry(IdempotencyEvidence guard) {
+    return guard.grounds().equals(Optional.of(PassGrounds.OfCall.DUPLICATE_CHECK));
   }
 
   private Assurances assurances(EffectKind kind, Invocation call) {

@@ -120,11 +120,12 @@ final class CommitSettings implements CallObserver {
     return container.configuredByBoot()
         && container.acknowledgment().filter(it -> it.annotations().isEmpty()).isPresent()
         && mode.filter(it -> it.setting().isEmpty()).isPresent()
-        && configurations.springEnvironment().views().stream()
-            .allMatch(
-                view ->
-                    view.under("spring.kafka.listener").isEmpty()
-                        && view.under("spring.kafka.consumer").isEmpty());
+        && (!configurations.springEnvironment().complete()
+            || configurations.springEnvironment().views().stream()
+                .allMatch(
+                    view ->
+                        view.under("spring.kafka.listener").isEmpty()
+                            && view.under("spring.kafka.consumer").isEmpty()));
   }
 
   /** Returns the values of a property in all profiles, if Boot applies them to the container. */
