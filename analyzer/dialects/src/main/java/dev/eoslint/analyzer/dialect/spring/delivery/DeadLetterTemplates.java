@@ -72,6 +72,9 @@ public final class DeadLetterTemplates {
       if (!bean.isConditional() && bean.site().library().isEmpty() && !overridesSettings(bean)) {
         module.facts().startExecution(Optional.empty());
         Execution at = Execution.start(bean.method().owner(), engine);
+        // Later executions reuse this instance. If it injects its own template, starting with the
+        // bean method would leave that field unknown.
+        engine.singleton(bean.method().owner(), at.state());
         factoryByBean.put(bean, producers.of(boot.beanFactory().create(bean, at), at));
       }
     }
