@@ -146,7 +146,7 @@ record InboxAdvice(EventKey key, KafkaApplication application) {
     }
     if (sendsAfterRequest()) {
       remarks.add(
-          "Let a request's timeout or outage fail the record: it is no outcome, and may have succeeded");
+          "A request that is refused or cannot connect may be an outcome. Let its timeout fail the record: it may have succeeded");
     }
     otherListeners()
         .map("Do the same, each with its own prefix, in "::concat)

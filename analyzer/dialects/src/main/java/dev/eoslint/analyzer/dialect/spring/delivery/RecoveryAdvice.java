@@ -172,7 +172,11 @@ final class RecoveryAdvice {
       return Explanation.ofFix("Upgrade Spring Kafka to 2.8 or later. " + fix);
     }
     boolean isNew = recoverer == Recoverer.NEW;
-    String text = isNew ? fix : fix + " Keep your recoverer, and send any failure event from it.";
+    String text =
+        isNew
+            ? fix
+            : fix
+                + " Keep your recoverer and back-off, and send any failure event from the recoverer.";
     if (container.transactional()) {
       Need single = Precondition.SINGLE_RECORDS.is(container.takesSingleRecords());
       List<Cure> cures = new ArrayList<>();
