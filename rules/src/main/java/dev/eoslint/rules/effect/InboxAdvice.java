@@ -146,7 +146,9 @@ record InboxAdvice(EventKey key, KafkaApplication application) {
     }
     if (sendsAfterRequest()) {
       remarks.add(
-          "A request that is refused or cannot connect may be an outcome. Let its timeout fail the record: it may have succeeded");
+          "Only a refusal, such as a 4xx, is an outcome: after any other failure, a request may have succeeded");
+      remarks.add(
+          "So let a timeout or outage fail the record, and send its failure event from the recoverer");
     }
     otherListeners()
         .map("Do the same, each with its own prefix, in "::concat)
