@@ -146,7 +146,7 @@ record InboxAdvice(EventKey key, KafkaApplication application) {
     }
     if (sendsAfterRequest()) {
       remarks.add(
-          "Only a refusal, such as a 4xx, is an outcome: after any other failure, a request may have succeeded");
+          "Only a final refusal, such as a 422, is an outcome: after any other failure, a request may have succeeded");
       remarks.add(
           "So let a timeout or outage fail the record, and send its failure event from the recoverer");
     }
