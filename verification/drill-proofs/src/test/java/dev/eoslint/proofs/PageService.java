@@ -63,7 +63,7 @@ record PageService(Map<String, String> files) {
                     + text.replace("@RequiredArgsConstructor", "")
                         .replace("private final", "@Autowired")
                 : text);
-    files.putAll(inboxOf(files, scratch));
+    files.putAll(inboxOf(files, Files.createTempDirectory(scratch, "service")));
     return new PageService(files);
   }
 
