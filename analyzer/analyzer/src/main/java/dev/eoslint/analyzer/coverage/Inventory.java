@@ -170,7 +170,7 @@ public final class Inventory {
 
   private void addUse(TypedExpression use) {
     if (use.expression() instanceof Expression.Creation creation) {
-      use.type()
+      use.likelyType()
           .flatMap(Receivers::nameInTable)
           .flatMap(type -> EndpointTable.find(type, EndpointTable.CONSTRUCTOR))
           .ifPresent(

@@ -97,7 +97,7 @@ record Receivers(FileSyntax syntax) {
     return code.local()
         .filter(local -> local.declaration().type().isInferred())
         .map(local -> inferredType(local, steps + 1))
-        .orElseGet(code::type);
+        .orElseGet(code::likelyType);
   }
 
   private Optional<JavaType> inferredType(LocalSymbol local, int steps) {
@@ -116,7 +116,7 @@ record Receivers(FileSyntax syntax) {
 
   private Optional<JavaType> ofCall(TypedExpression call, String method, int steps) {
     if (CallStack.isOnSelf(call.expression())) {
-      return call.type();
+      return call.likelyType();
     }
     return call.receiver()
         .flatMap(code -> typeOf(code, steps))

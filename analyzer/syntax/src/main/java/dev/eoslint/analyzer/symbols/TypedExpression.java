@@ -183,7 +183,7 @@ public record TypedExpression(Expression expression, TypeSymbol in) {
   }
 
   /** Returns the nearest method that a call may mean. */
-  public Optional<MethodSymbol> callee() {
+  public Optional<MethodSymbol> likelyCallee() {
     return expression instanceof Expression.Call ? callees().first() : Optional.empty();
   }
 
@@ -193,7 +193,7 @@ public record TypedExpression(Expression expression, TypeSymbol in) {
   }
 
   /** Returns the same, whether it is certain or a guess. */
-  public Optional<JavaType> type() {
+  public Optional<JavaType> likelyType() {
     return types().first();
   }
 

@@ -131,7 +131,7 @@ final class ResolverTest {
     }
     if (code.types().complete() && !answer.type().startsWith("<anonymous")) {
       types++;
-      JavaType type = code.type().orElseThrow();
+      JavaType type = code.likelyType().orElseThrow();
       boolean local = type.symbol().filter(TypeSymbol::isLocal).isPresent();
       check(
           code,

@@ -71,7 +71,7 @@ record EarlyRelease(TypeSymbol task, Set<MethodSymbol> reached, List<Site> relea
                   .part(call)
                   .receiver()
                   .filter(it -> it.expression().variableName().isPresent())
-                  .flatMap(TypedExpression::type);
+                  .flatMap(TypedExpression::likelyType);
       Optional<MethodSymbol> callee =
           type.flatMap(JavaType::symbol).stream()
               .flatMap(it -> method.part(call).calleesOn(it).stream())

@@ -53,7 +53,7 @@ record ProducerSyntax(TypeSymbol type) {
         || call.arguments().size() != 1
         || !(call.arguments().get(0) instanceof Expression.Lambda callback)
         || callback.parameters().size() != 1
-        || new TypedExpression(call, type).callee().isPresent()) {
+        || new TypedExpression(call, type).likelyCallee().isPresent()) {
       return Optional.empty();
     }
     Variable operations = callback.parameters().get(0);
@@ -79,7 +79,7 @@ record ProducerSyntax(TypeSymbol type) {
     Optional<String> receiver = call.scope().flatMap(ProducerSyntax::spelling);
     return typesOfReceiver(call).anyMatch(each -> KafkaTypes.isProducer(Optional.of(each)))
         || (receiver.isPresent()
-            && new TypedExpression(call, type).callee().isEmpty()
+            && new TypedExpression(call, type).likelyCallee().isEmpty()
             && type.find(Expression.Call.class)
                 .anyMatch(
                     other ->
@@ -88,7 +88,7 @@ record ProducerSyntax(TypeSymbol type) {
   }
 
   private Stream<JavaType> typesOfReceiver(Expression.Call call) {
-    return call.scope().flatMap(scope -> new TypedExpression(scope, type).type()).stream()
+    return call.scope().flatMap(scope -> new TypedExpression(scope, type).likelyType()).stream()
         .flatMap(
             declared ->
                 Stream.concat(
@@ -102,7 +102,7 @@ record ProducerSyntax(TypeSymbol type) {
         || (call.name().equals(SEND)
             && call.arguments().stream()
                 .limit(1)
-                .flatMap(record -> new TypedExpression(record, type).type().stream())
+                .flatMap(record -> new TypedExpression(record, type).likelyType().stream())
                 .anyMatch(each -> each.is(KafkaTypes.PRODUCER_RECORD)));
   }
 

@@ -104,7 +104,7 @@ final class ProtocolHelpers {
             each ->
                 typed.mayCall(each.getKey())
                     && typed
-                        .callee()
+                        .likelyCallee()
                         .filter(callee -> each.getKey().owner().lineage().contains(callee.owner()))
                         .isPresent())
         .map(Map.Entry::getValue)

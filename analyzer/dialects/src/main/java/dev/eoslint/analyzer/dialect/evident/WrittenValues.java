@@ -84,7 +84,7 @@ public final class WrittenValues {
           ? of(code.part(made.arguments().get(0)))
           : Value.unknown();
     } else if (expression instanceof Expression.Call call) {
-      return code.callee()
+      return code.likelyCallee()
           .map(method -> ofOwnCall(call, method, code))
           .orElseGet(() -> ofLibraryCall(call, code));
     }
@@ -209,7 +209,7 @@ public final class WrittenValues {
                         any ->
                             Words.of(call.name()).stream()
                                 .anyMatch(word -> word.startsWith("topic")))
-                    .flatMap(TypedExpression::type)
+                    .flatMap(TypedExpression::likelyType)
                     .map(JavaType::name)
                     .filter(
                         type -> !type.startsWith("java.") && !type.startsWith("org.apache.kafka."))
@@ -280,7 +280,7 @@ public final class WrittenValues {
     List<Value> arguments =
         call.arguments().stream()
             .map(code::part)
-            .filter(each -> each.type().filter(type -> type.is("java.lang.Class")).isEmpty())
+            .filter(each -> each.likelyType().filter(type -> type.is("java.lang.Class")).isEmpty())
             .map(this::of)
             .toList();
     return arguments.stream().anyMatch(each -> each.hasPart(Value.Unknown.class))

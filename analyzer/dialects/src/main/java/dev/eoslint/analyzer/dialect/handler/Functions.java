@@ -149,7 +149,7 @@ final class Functions {
     TypedExpression code = method.part(start);
     return code.field()
         .map(field -> TypeArguments.seenFrom(owner, field.owner(), field.type()))
-        .or(code::type);
+        .or(code::likelyType);
   }
 
   /** Returns a function that is given the records and runs the loop over them. */

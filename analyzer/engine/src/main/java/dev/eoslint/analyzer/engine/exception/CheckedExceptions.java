@@ -120,7 +120,7 @@ public final class CheckedExceptions {
         .flatMap(
             receiver ->
                 receiver
-                    .type()
+                    .likelyType()
                     .or(() -> receiver.expression().variableName().flatMap(scope::resolveName))
                     .or(() -> receiverOf(receiver, scope)));
   }

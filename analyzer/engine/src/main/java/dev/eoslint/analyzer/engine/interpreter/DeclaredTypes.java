@@ -32,7 +32,7 @@ final class DeclaredTypes {
     return expression instanceof Expression.Cast
             || expression instanceof Expression.This
             || expression instanceof Expression.Super
-        ? code.type()
+        ? code.likelyType()
         : Optional.empty();
   }
 }

@@ -54,7 +54,7 @@ final class SharedState {
         .map(field -> isVariable(field) || hasState(FixedSuppliers.typeBehind(field)))
         .orElseGet(
             () ->
-                name.type()
+                name.likelyType()
                     .flatMap(JavaType::symbol)
                     .filter(SharedState::declaresState)
                     .isPresent());

@@ -71,7 +71,7 @@ public final class StaticAssignments {
         .anyMatch(
             each ->
                 each.mayName(field)
-                    || each.callee()
+                    || each.likelyCallee()
                         .filter(
                             helper ->
                                 helper.owner().equals(field.owner())

@@ -183,7 +183,7 @@ record SenderReliance(FlowCode code, FactCollector facts) {
                         call ->
                             call.mayCall(sender)
                                 && call.receiver()
-                                    .flatMap(TypedExpression::type)
+                                    .flatMap(TypedExpression::likelyType)
                                     .equals(Optional.of(port))));
   }
 }

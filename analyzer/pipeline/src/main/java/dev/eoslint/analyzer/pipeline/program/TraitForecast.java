@@ -91,7 +91,10 @@ final class TraitForecast {
         if (found.isEmpty() && code.expression() instanceof Expression.Call call) {
           suspicious |=
               mayGiveTrait(
-                  code.receiver().flatMap(TypedExpression::type).map(JavaType::name).orElse(""),
+                  code.receiver()
+                      .flatMap(TypedExpression::likelyType)
+                      .map(JavaType::name)
+                      .orElse(""),
                   call.name());
         }
       }

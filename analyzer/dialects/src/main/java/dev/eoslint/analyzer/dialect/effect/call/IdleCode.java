@@ -145,7 +145,7 @@ public record IdleCode(HarmlessLibraries libraries, Optional<Catalogue> queries)
   private static boolean isFunctionInVariable(Expression value, TypeSymbol in) {
     TypedExpression typed = new TypedExpression(value, in);
     return typed.local().isPresent()
-        && typed.type().filter(type -> FUNCTIONS.contains(type.name())).isPresent();
+        && typed.likelyType().filter(type -> FUNCTIONS.contains(type.name())).isPresent();
   }
 
   private static boolean isFunctionInField(Expression value, TypeSymbol in) {
@@ -172,7 +172,7 @@ public record IdleCode(HarmlessLibraries libraries, Optional<Catalogue> queries)
         .flatMap(
             receiver ->
                 receiver
-                    .type()
+                    .likelyType()
                     .or(() -> classAskedBy(receiver.expression(), in))
                     .or(() -> viewGivenBy(receiver.expression(), in)))
         .stream();
@@ -202,7 +202,7 @@ public record IdleCode(HarmlessLibraries libraries, Optional<Catalogue> queries)
   private Optional<JavaType> viewGivenBy(Expression receiver, TypeSymbol in) {
     return receiver instanceof Expression.Call call && queries.isPresent()
         ? call.scope()
-            .flatMap(client -> new TypedExpression(client, in).type())
+            .flatMap(client -> new TypedExpression(client, in).likelyType())
             .flatMap(client -> QueryMethods.viewOf(client, call.name(), queries.get()))
         : Optional.empty();
   }

@@ -183,7 +183,7 @@ public final class NextRequests {
                     .orElseGet(
                         () ->
                             use.local().isPresent()
-                                || use.type().flatMap(JavaType::symbol).isEmpty()));
+                                || use.likelyType().flatMap(JavaType::symbol).isEmpty()));
   }
 
   /** Returns the fields through which the producer is reached. */

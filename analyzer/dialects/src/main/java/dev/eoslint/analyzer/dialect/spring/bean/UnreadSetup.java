@@ -43,7 +43,8 @@ public record UnreadSetup(JavaProject project) {
 
   /** Returns the type of the last receiver in a chain of calls that has a known type. */
   private static Optional<JavaType> receiverOf(TypedExpression code) {
-    return code.receiver().flatMap(receiver -> receiver.type().or(() -> receiverOf(receiver)));
+    return code.receiver()
+        .flatMap(receiver -> receiver.likelyType().or(() -> receiverOf(receiver)));
   }
 
   /** Returns false also for the JDK and Spring, which only pass on what other code has created. */

@@ -56,7 +56,8 @@ public final class Serializers implements CallObserver {
           call.site(),
           Syntax.argumentsAt(call.site(), call.frame())
               .skip(1)
-              .map(argument -> Syntax.typed(argument, call.frame()).type().map(JavaType::name))
+              .map(
+                  argument -> Syntax.typed(argument, call.frame()).likelyType().map(JavaType::name))
               .toList());
     }
   }

@@ -66,7 +66,8 @@ public final class ManagerKinds {
     String name = "";
     if (argument instanceof Expression.Name variable) {
       name =
-          method.part(variable).type().map(JavaType::simpleName).orElse("") + variable.identifier();
+          method.part(variable).likelyType().map(JavaType::simpleName).orElse("")
+              + variable.identifier();
     } else if (argument instanceof Expression.Call call) {
       name = call.name();
     } else if (argument instanceof Expression.Creation creation) {
