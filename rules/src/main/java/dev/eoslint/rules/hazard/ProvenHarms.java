@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm.Kind;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Advice;
+import dev.eoslint.analyzer.rule.EvidenceTable;
 import dev.eoslint.analyzer.rule.Mitigation;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Severity;
@@ -27,8 +28,8 @@ public final class ProvenHarms {
   private final List<ProvenHarm> harms;
 
   /**
-   * Pipelines that share code each have a harm there. The one that matters most comes first, and
-   * then the best proven.
+   * Pipelines that share code each have a harm there. A misuse of a transaction comes first, then
+   * the one that matters most, and then the best proven.
    */
   private final Map<Site, List<ProvenHarm>> weighedBySite = new LinkedHashMap<>();
 
@@ -43,8 +44,16 @@ public final class ProvenHarms {
     harms.stream()
         .filter(harm -> !harm.isSelfEvident())
         .sorted(
-            Comparator.comparing(ProvenHarm::stake)
-                .thenComparing(harm -> !harm.assumption().isEmpty()))
+            Comparator.comparing(
+                    (ProvenHarm harm) ->
+                        harm.evidence().isPresent() || harm.stake() == ProvenHarm.Stake.SLIGHT)
+                .thenComparing(ProvenHarm::stake)
+                .thenComparing(harm -> !harm.assumption().isEmpty())
+                .thenComparing(
+                    harm ->
+                        harm.evidence()
+                            .map(EvidenceTable::severityOf)
+                            .equals(Optional.of(Severity.INFO))))
         .forEach(
             harm ->
                 weighedBySite.computeIfAbsent(harm.site(), first -> new ArrayList<>()).add(harm));

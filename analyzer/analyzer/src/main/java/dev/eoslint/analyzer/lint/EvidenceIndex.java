@@ -9,16 +9,20 @@ import dev.eoslint.analyzer.model.HarmContext;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.PollingFault;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.rule.EvidenceTable;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
+import dev.eoslint.analyzer.rule.Severity;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Gives each problem of a delivery rule the evidence class of its place. */
@@ -34,8 +38,13 @@ final class EvidenceIndex {
   private final Map<Site, Set<EvidenceClass>> ofEffects = new HashMap<>();
 
   private final Map<Site, List<Flow>> callers = new HashMap<>();
+  private final Map<Site, List<DeliveryHazard.ProvenHarm>> harms;
 
   EvidenceIndex(KafkaApplication application) {
+    harms =
+        application
+            .hazards(DeliveryHazard.ProvenHarm.class)
+            .collect(Collectors.groupingBy(DeliveryHazard::site));
     application.flows().stream()
         .flatMap(flow -> flow.review().suspects().stream())
         .forEach(
@@ -140,17 +149,44 @@ final class EvidenceIndex {
   /** One call can have findings of several rules, so only the classes of this rule count. */
   private Optional<EvidenceClass> classOf(Problem problem, List<EvidenceClass> ofRule) {
     // An effect that a Kafka transaction repeats belongs to a headline check, which has no class.
-    return (isInTransaction(problem)
-            ? Stream.of(decided, stated)
-            : Stream.of(decided, stated, ofEffects))
-        .flatMap(
-            index -> ofRule.stream().filter(index.getOrDefault(problem.site(), Set.of())::contains))
+    Stream<Set<EvidenceClass>> ofEffect =
+        isInTransaction(problem)
+            ? Stream.empty()
+            : Stream.ofNullable(ofEffects.get(problem.site()));
+    return Stream.concat(ofLoss(problem), ofEffect)
+        .flatMap(classes -> ofRule.stream().filter(classes::contains))
         .findFirst()
         .map(
             evidence ->
                 isRepetition(evidence) && problem.counterexample().isEmpty()
                     ? EvidenceClass.UNCONFIRMED
                     : evidence);
+  }
+
+  /**
+   * Returns the classes of the harm whose counterexample a problem shows, or else those of all
+   * harms at its place. Pipelines that share the code there can have harms of different classes.
+   */
+  private Stream<Set<EvidenceClass>> ofLoss(Problem problem) {
+    return harms.getOrDefault(problem.site(), List.of()).stream()
+        .filter(
+            harm ->
+                !harm.counterexample().isEmpty()
+                    && harm.counterexample().equals(problem.counterexample()))
+        .min(
+            Comparator.comparing(
+                harm ->
+                    harm.evidence()
+                        .map(EvidenceTable::severityOf)
+                        .equals(Optional.of(Severity.INFO))))
+        .map(
+            harm ->
+                Stream.concat(harm.evidence().stream(), of((DeliveryHazard) harm).stream())
+                    .map(Set::of))
+        .orElseGet(
+            () ->
+                Stream.of(decided, stated)
+                    .flatMap(index -> Stream.ofNullable(index.get(problem.site()))));
   }
 
   /** A listener without a transaction can share its helper with one that has. */

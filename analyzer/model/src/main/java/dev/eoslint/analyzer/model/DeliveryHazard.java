@@ -131,6 +131,7 @@ public sealed interface DeliveryHazard {
    * @param counterexample empty if no run of the search shows it
    * @param assumption full sentences on what was not checked; empty if the harm is proven
    * @param context empty if the kind says all
+   * @param evidence its class in the pipeline that has it; empty for a misuse of a transaction
    */
   record ProvenHarm(
       Site site,
@@ -143,8 +144,37 @@ public sealed interface DeliveryHazard {
       Stake stake,
       String assumption,
       Optional<HarmContext> context,
-      Explanation explanation)
+      Explanation explanation,
+      @Internal Optional<EvidenceClass> evidence)
       implements DeliveryHazard {
+
+    /** Creates a harm without an evidence class. */
+    public ProvenHarm(
+        Site site,
+        Kind kind,
+        Site other,
+        Site work,
+        String topic,
+        List<CallStep> path,
+        Counterexample counterexample,
+        Stake stake,
+        String assumption,
+        Optional<HarmContext> context,
+        Explanation explanation) {
+      this(
+          site,
+          kind,
+          other,
+          work,
+          topic,
+          path,
+          counterexample,
+          stake,
+          assumption,
+          context,
+          explanation,
+          Optional.empty());
+    }
 
     /** Creates a harm that reads the same in any framework. */
     public ProvenHarm(
@@ -196,7 +226,8 @@ public sealed interface DeliveryHazard {
           stake,
           assumption,
           Optional.of(around),
-          words);
+          words,
+          evidence);
     }
 
     /** Returns the context if it is of this type. */

@@ -288,9 +288,11 @@ public final class Decision {
                 () ->
                     new Refutations.Reason(Outcome.REPORTED, new LossTexts(code).ofReported(loss)));
     Site site = loss.site();
+    Optional<EvidenceClass> evidence =
+        worst.flatMap(reported -> evidenceOf(reported, same, candidate));
     if (worst.isPresent()) {
       Stake stake = weights.stakeOf(loss);
-      site = new Harms(code, search, facts).state(loss, stake, candidate);
+      site = new Harms(code, search, facts).state(loss, stake, candidate, evidence);
       if (!loss.isFound()
           && (stake != Stake.SLIGHT || candidate.filter(SuspectCandidate::isPost).isPresent())) {
         // The search does not follow a queue to its thread, but nothing makes the commit wait.
@@ -312,7 +314,7 @@ public final class Decision {
                     .orElse(loss.cause() == Cause.DROPPED ? "error handler" : loss.step().name()),
                 reason.outcome(),
                 reason.text(),
-                worst.flatMap(reported -> evidenceOf(reported, same, candidate)),
+                evidence,
                 candidate.map(SuspectCandidate::form).orElse(Suspect.Form.CALL)));
   }
 

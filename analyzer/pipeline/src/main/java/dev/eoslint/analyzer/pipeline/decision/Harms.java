@@ -13,6 +13,7 @@ import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm.Kind;
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm.Stake;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.EffectKind;
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.Explanation;
 import dev.eoslint.analyzer.model.HarmContext;
 import dev.eoslint.analyzer.model.Site;
@@ -37,9 +38,13 @@ record Harms(FlowCode code, Search search, FactCollector facts) {
       Set.of(Kind.SWALLOWED_IN_DRAIN, Kind.UNLOGGED_STORE, Kind.FAILED_ITEMS, Kind.SECONDARY_LOST);
 
   /** States a loss, and returns where it is reported. */
-  Site state(Loss loss, Stake stake, Optional<SuspectCandidate> suspect) {
+  Site state(
+      Loss loss,
+      Stake stake,
+      Optional<SuspectCandidate> suspect,
+      Optional<EvidenceClass> evidence) {
     Violation violation = loss.violation();
-    ProvenHarm harm = harmOf(loss, stake, suspect);
+    ProvenHarm harm = harmOf(loss, stake, suspect, evidence);
     DeliveryHazard stated = harm;
     if (loss.role() == Programs.Role.PIPELINE && takesContext(harm)) {
       Optional<Record> fault =
@@ -107,7 +112,11 @@ record Harms(FlowCode code, Search search, FactCollector facts) {
         : harm;
   }
 
-  private ProvenHarm harmOf(Loss loss, Stake stake, Optional<SuspectCandidate> suspect) {
+  private ProvenHarm harmOf(
+      Loss loss,
+      Stake stake,
+      Optional<SuspectCandidate> suspect,
+      Optional<EvidenceClass> evidence) {
     Optional<Site> unlogged =
         suspect.flatMap(SuspectCandidate::store).flatMap(facts.streams()::changelogSwitchOf);
     Kind kind =
@@ -142,7 +151,8 @@ record Harms(FlowCode code, Search search, FactCollector facts) {
         loss.violation()
             .checkedCommit()
             .map(new CommittedMarks(code)::explain)
-            .orElse(Explanation.NONE));
+            .orElse(Explanation.NONE),
+        evidence);
   }
 
   private Kind kindOf(Loss loss, Stake stake) {
