@@ -69,6 +69,21 @@ final class OutlinesTest {
   }
 
   @Test
+  void aClientFromAGetterOfTheProjectKeepsItsRow() throws IOException {
+    LibrarySettings jar =
+        sdk(
+            UNREAD,
+            "public static class SearchClient { public Object prepareIndex(String id) { return id; } }");
+    Path project =
+        service(
+            "Holder holder; static class Holder { %s.Sdk.SearchClient client; %1$s.Sdk.SearchClient getClient() { return client; } }"
+                .formatted(UNREAD),
+            "Object request = holder.getClient().prepareIndex(order);");
+
+    assertThat(effects(Outcome.lint(project, jar))).hasSize(1);
+  }
+
+  @Test
   void nobodyIsAskedForTheSourcesOfAJar() throws IOException {
     LibrarySettings jar = sdk(UNREAD, "public void book(String order) {}");
 

@@ -11,9 +11,12 @@ import dev.eoslint.analyzer.knowledge.names.Guesser;
 import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.LocalSymbol;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The receiver of a call without source code, such as {@code billing} in {@code
@@ -85,11 +88,22 @@ record Collaborator(String name, Reach reach, Guesser guesser) {
         .anyMatch(uses::contains);
   }
 
-  /** A class path gives each link of a chain a type, and must not change what the chain is. */
+  /**
+   * Returns whether only the class path tells the type of a link, which must not change what its
+   * chain is. The sources show the type of their own getters and fields either way.
+   */
   private static boolean isTypedByOutline(Expression receiver, UnfollowedCall call) {
     return isLink(receiver)
         && !(receiver instanceof Expression.Call getter && getter.scope().isEmpty())
+        && !isDeclaredInSources(Syntax.typed(receiver, call.frame()))
         && call.type().flatMap(JavaType::declaration).filter(TypeSymbol::isOutline).isPresent();
+  }
+
+  private static boolean isDeclaredInSources(TypedExpression link) {
+    return Stream.concat(
+            link.callees().stream().map(MethodSymbol::owner),
+            link.field().stream().map(TypeSymbol.FieldSymbol::owner))
+        .anyMatch(owner -> !owner.isOutline());
   }
 
   private static boolean isInterface(UnfollowedCall call) {
