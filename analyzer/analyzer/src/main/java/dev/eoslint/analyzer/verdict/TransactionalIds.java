@@ -116,6 +116,10 @@ final class TransactionalIds {
           "This prefix differs between instances, so after a rebalance nothing fences the old owner of a partition.",
           "Before Spring Kafka 2.6, and with EOSMode.V1, give listeners the same prefix in all instances.");
     }
+    if (identity.fencing() == TransactionalIdentity.Fencing.UNTRACED) {
+      return Grounds.assumed(
+          site, "Each container with this prefix has a transactional id for each partition.");
+    }
     return id.hasPart(Value.PerInstance.class) || id.hasPart(Value.Random.class)
         ? Grounds.NONE
         : Grounds.assumed(

@@ -33,7 +33,9 @@ public record TransactionalIdentity(
     /** Only by an id that holds the partition, and is the same in all instances. */
     BY_SHARED_ID,
     /** It depends on a version that the build does not show. */
-    UNKNOWN
+    UNKNOWN,
+    /** The id holds the partition only if an untraced container has this factory or mode. */
+    UNTRACED
   }
 
   /**

@@ -55,6 +55,12 @@ record IdItems(KafkaApplication application, MainFindings findings) {
       // UndecidedSettings names the expression at which the value is lost, unless that is in a jar.
       return Stream.of(Items.IDS.notChecked(UnknownIds.gap(id)))
           .filter(any -> site.library().isPresent());
+    } else if (id.fencing() == TransactionalIdentity.Fencing.UNTRACED) {
+      return Stream.of(
+          Items.IDS.notChecked(
+              site,
+              "The prefix is the same in every instance. That is safe only with an id for each partition, which depends on a container whose producer factory or mode was not traced.",
+              Items.review("each container with this prefix has ids for each partition")));
     } else if (Provenance.differs(id.value())) {
       return Stream.of(new UniqueParts(id).item());
     }

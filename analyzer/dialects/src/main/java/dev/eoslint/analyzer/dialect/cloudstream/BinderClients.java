@@ -159,7 +159,7 @@ final class BinderClients {
   /** Adds what depends on all bindings: the ids in use, and the properties that reach none. */
   void finish() {
     ListenerIds ids = ListenerIds.of(module, Set.of());
-    if (ids.arePerPartition(ListenerIds.Listener.OF_RECORDS)) {
+    if (ids.mayBePerPartition(ListenerIds.Listener.OF_RECORDS)) {
       var fencing = ids.fencingOf(ListenerIds.Listener.OF_RECORDS);
       transactingInListeners.stream()
           .filter(
@@ -169,7 +169,9 @@ final class BinderClients {
               producer ->
                   producer.replaceIdentities(
                       producer.identities().stream()
-                          .map(prefix -> ListenerIds.withPartition(prefix, fencing))
+                          .map(
+                              prefix ->
+                                  ListenerIds.withPartition(prefix, fencing, /* proven= */ true))
                           .toList()));
     }
     StrayProperties strays =

@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.model.Value;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * How a version of Spring Kafka makes the transactional ids of its listeners, and fences them.
@@ -48,15 +49,24 @@ public record ListenerIds(Optional<KafkaVersion> version, ContainerModes elsewhe
     return version.major() < 3 && version.compareTo(new KafkaVersion(2, 1, 10)) >= 0;
   }
 
-  /** Returns whether the ids of a listener hold its partition. */
-  public boolean arePerPartition(Listener listener) {
+  /** Returns whether the ids of a listener may hold its partition. */
+  public boolean mayBePerPartition(Listener listener) {
+    return possibleModes(listener).anyMatch(modes -> arePerPartition(listener, modes));
+  }
+
+  /** Returns whether they do, whichever containers get the modes that are set elsewhere. */
+  boolean arePerPartition(Listener listener) {
+    return possibleModes(listener).allMatch(modes -> arePerPartition(listener, modes));
+  }
+
+  private Stream<ContainerModes> possibleModes(Listener listener) {
+    return Stream.of(listener.modes(), listener.modes().or(elsewhere));
+  }
+
+  private boolean arePerPartition(Listener listener, ContainerModes modes) {
     return version.filter(ListenerIds::hasIdsPerPartition).isPresent()
         && (!listener.batches()
-            || listener
-                .modes()
-                .or(elsewhere)
-                .splitsBatches()
-                .orElseGet(() -> fencesById(listener) && isAtLeast(5)));
+            || modes.splitsBatches().orElseGet(() -> fencesById(modes) && isAtLeast(5)));
   }
 
   /** Returns what fences the old owner of a partition that {@code listener} takes over. */
@@ -64,13 +74,14 @@ public record ListenerIds(Optional<KafkaVersion> version, ContainerModes elsewhe
     if (version.isEmpty()) {
       return Fencing.UNKNOWN;
     }
-    return arePerPartition(listener) && fencesById(listener)
+    return possibleModes(listener)
+            .anyMatch(modes -> arePerPartition(listener, modes) && fencesById(modes))
         ? Fencing.BY_SHARED_ID
         : Fencing.BY_GROUP;
   }
 
-  private boolean fencesById(Listener listener) {
-    return listener.modes().or(elsewhere).fencesById().orElseGet(() -> !isAtLeast(6));
+  private boolean fencesById(ContainerModes modes) {
+    return modes.fencesById().orElseGet(() -> !isAtLeast(6));
   }
 
   private boolean isAtLeast(int minorOf2) {
@@ -80,13 +91,16 @@ public record ListenerIds(Optional<KafkaVersion> version, ContainerModes elsewhe
   /**
    * Returns a prefix as listeners with ids for each partition use it. A partition has one consumer
    * at a time, so a constant prefix is then correct.
+   *
+   * @param proven whether each listener that may use the prefix is seen to have such ids
    */
-  public static TransactionalIdentity withPartition(TransactionalIdentity prefix, Fencing fencing) {
+  public static TransactionalIdentity withPartition(
+      TransactionalIdentity prefix, Fencing fencing, boolean proven) {
     Value suffix = new Value.PerInstance(Provenance.PER_PARTITION, false, List.of(prefix.site()));
     return prefix.value().textByDefault().isPresent()
         ? new TransactionalIdentity(
                 Value.concatenation(List.of(prefix.value(), suffix)), prefix.site(), true)
-            .with(fencing)
+            .with(proven ? fencing : Fencing.UNTRACED)
         : prefix.with(fencing);
   }
 }

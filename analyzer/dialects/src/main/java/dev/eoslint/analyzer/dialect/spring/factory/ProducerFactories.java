@@ -167,15 +167,17 @@ public final class ProducerFactories {
 
   /**
    * Gives each factory the identities that it uses. A container whose factory is unknown needs one
-   * with a prefix, so it counts for such a factory if that is the only one.
+   * with a prefix, so it counts for such a factory if that is the only one. That spares the prefix
+   * a finding, but does not pass it.
    */
   public void settle(ModuleContext module) {
     SpringEnvironment environment = module.configurations().springEnvironment();
     ListenerIds ids = ListenerIds.of(module, attributedModes);
     List<ProducerFactoryUsage> transactional =
         all().stream().filter(this::isTransactional).map(this::usage).distinct().toList();
-    if (transactional.size() == 1) {
-      unattributedListeners.forEach(transactional.get(0)::add);
+    for (ProducerFactoryUsage usage : transactional) {
+      unattributedListeners.forEach(
+          listener -> usage.addUntraced(listener, transactional.size() == 1));
     }
     byFact.forEach((factory, usage) -> usage.settle(factory, environment, ids, unattributedSend));
   }

@@ -15,6 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Who starts the transactions of one producer factory, and with which prefix. */
 public final class ProducerFactoryUsage {
@@ -30,11 +31,16 @@ public final class ProducerFactoryUsage {
   private final Optional<MethodSymbol> bean;
   private final Set<Initiator> initiators = new HashSet<>();
   private final Set<ListenerIds.Listener> listeners = new HashSet<>();
+
+  /** The containers with an untraced factory, which may be this one. */
+  private final Set<ListenerIds.Listener> possibleListeners = new HashSet<>();
+
   private final Set<TransactionalIdentity> managerPrefixes = new LinkedHashSet<>();
   private final Set<TransactionalIdentity> templatePrefixes = new LinkedHashSet<>();
   private Optional<Setting> setByOtherBean = Optional.empty();
   private boolean perPartition = true;
   private boolean handedOn;
+  private boolean hasTracedListener;
 
   ProducerFactoryUsage(Optional<MethodSymbol> bean) {
     this.bean = bean;
@@ -46,6 +52,15 @@ public final class ProducerFactoryUsage {
 
   void add(ListenerIds.Listener listener) {
     listeners.add(listener);
+    hasTracedListener = true;
+  }
+
+  /** Adds a container with an untraced factory, which counts as a user if no other factory fits. */
+  void addUntraced(ListenerIds.Listener listener, boolean onlyFactory) {
+    possibleListeners.add(listener);
+    if (onlyFactory) {
+      listeners.add(listener);
+    }
   }
 
   /** Says that code which is not in the sources gets the factory, and may change it. */
@@ -97,8 +112,12 @@ public final class ProducerFactoryUsage {
     boolean onlyByPartition =
         perPartition
             && !listeners.isEmpty()
-            && listeners.stream().allMatch(ids::arePerPartition)
+            && listeners.stream().allMatch(ids::mayBePerPartition)
             && !initiators.contains(Initiator.MANAGER);
+    boolean proven =
+        hasTracedListener
+            && Stream.concat(listeners.stream(), possibleListeners.stream())
+                .allMatch(ids::arePerPartition);
     Fencing fencing = fencing(ids);
     boolean ownOfManager =
         used.isEmpty() && (!listeners.isEmpty() || initiators.contains(Initiator.MANAGER));
@@ -107,7 +126,9 @@ public final class ProducerFactoryUsage {
     }
     used.replaceAll(
         prefix ->
-            onlyByPartition ? ListenerIds.withPartition(prefix, fencing) : prefix.with(fencing));
+            onlyByPartition
+                ? ListenerIds.withPartition(prefix, fencing, proven)
+                : prefix.with(fencing));
     used.addAll(templatePrefixes);
     if (used.isEmpty() || unknownTemplates || initiators.contains(Initiator.TEMPLATE)) {
       own.forEach(prefix -> used.add(ownOfManager ? prefix.with(fencing) : prefix));
