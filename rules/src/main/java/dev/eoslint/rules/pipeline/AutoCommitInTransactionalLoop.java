@@ -108,7 +108,8 @@ public final class AutoCommitInTransactionalLoop implements Rule {
    * Without a group the default is false. A consumer that subscribes must get one from somewhere.
    */
   private static boolean hasGroup(Consumer consumer, ConsumerSetting setting) {
-    return SettingResolver.possible(setting.config(), Keys.GROUP_ID)
+    return consumer.getsGroupFromContainer()
+        || SettingResolver.possible(setting.config(), Keys.GROUP_ID)
             .filter(group -> !group.conditional() || consumer.subscribes())
             .isPresent()
         || (consumer.subscribes() && !setting.isCertain());

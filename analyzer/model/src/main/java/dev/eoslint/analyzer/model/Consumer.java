@@ -32,6 +32,15 @@ public record Consumer(
     @Internal List<String> topicPatterns)
     implements Client {
 
+  /**
+   * Returns whether it has a group whatever its settings show. A listener container takes one from
+   * the listener or from its own properties, and cannot commit in a transaction without it.
+   */
+  @Internal
+  public boolean getsGroupFromContainer() {
+    return framework.managesClients() && !framework.takesCheckpoints();
+  }
+
   /** Copies the lists. */
   public Consumer {
     configs = List.copyOf(configs);

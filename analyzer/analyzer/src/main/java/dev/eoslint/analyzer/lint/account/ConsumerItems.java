@@ -210,6 +210,7 @@ record ConsumerItems(KafkaApplication application, ReadApplication read, MainFin
         setting == MainSetting.AUTO_COMMIT
             && candidate.setting().isEmpty()
             && candidate.certainty() == Certainty.PROVEN
+            && !consumer.getsGroupFromContainer()
             && !candidate.config().mentions("group.id");
     return Stream.of(
         lacksGroup
