@@ -312,7 +312,9 @@ public final class ModelAssembly {
         facts.seen(SpanningTransaction.class),
         facts.seen(AheadOffsets.class),
         facts.seen(AssumedPipeline.class, clients),
-        facts.seen(AssumedSettings.class, clients),
+        facts.seen(AssumedSettings.class, clients).stream()
+            .map(assumed -> assumed.in(modules.owning(assumed.reader().file())))
+            .toList(),
         facts.seen(ReplyContainer.class));
   }
 

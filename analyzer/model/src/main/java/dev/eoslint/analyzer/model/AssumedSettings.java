@@ -11,21 +11,40 @@ import java.util.Optional;
  * @param reader the {@linkplain Consumer#creation creation} of the consumer that reads the records
  * @param source the consumer that the settings alone describe
  * @param searched the only key that they count for, if a search for that key has found them
+ * @param module that of the reader. Applications that share its code each have a consumer there
  */
-public record AssumedSettings(Site reader, Consumer source, @Internal Optional<String> searched) {
+public record AssumedSettings(
+    Site reader,
+    Consumer source,
+    @Internal Optional<String> searched,
+    @Internal Optional<ApplicationModule> module) {
+
+  /** Creates settings that count for the reader in any module. */
+  @Internal
+  public AssumedSettings(Site reader, Consumer source, Optional<String> searched) {
+    this(reader, source, searched, Optional.empty());
+  }
+
   /** Creates settings that count for all keys. */
   public AssumedSettings(Site reader, Consumer source) {
     this(reader, source, Optional.empty());
+  }
+
+  /** Returns these settings for the reader of one module. */
+  @Internal
+  public AssumedSettings in(ApplicationModule owner) {
+    return new AssumedSettings(reader, source, searched, Optional.of(owner));
+  }
+
+  private boolean isFor(Consumer consumer) {
+    return reader.equals(consumer.creation()) && module.map(consumer.module()::equals).orElse(true);
   }
 
   /** Returns whether a search for {@code key} has found the settings of a reader. */
   @Internal
   public static boolean areSearched(String key, Consumer reader, KafkaApplication application) {
     return application.consuming().assumedSettings().stream()
-        .anyMatch(
-            assumed ->
-                assumed.reader().equals(reader.creation())
-                    && assumed.searched().equals(Optional.of(key)));
+        .anyMatch(assumed -> assumed.isFor(reader) && assumed.searched().equals(Optional.of(key)));
   }
 
   /** Returns the settings that a reader may get, if it does not matter for {@code key} which. */
@@ -34,7 +53,7 @@ public record AssumedSettings(Site reader, Consumer source, @Internal Optional<S
       String key, Consumer reader, KafkaApplication application) {
     List<Consumer> sources =
         application.consuming().assumedSettings().stream()
-            .filter(assumed -> assumed.reader().equals(reader.creation()))
+            .filter(assumed -> assumed.isFor(reader))
             .filter(assumed -> assumed.searched().map(key::equals).orElse(true))
             .map(AssumedSettings::source)
             .toList();

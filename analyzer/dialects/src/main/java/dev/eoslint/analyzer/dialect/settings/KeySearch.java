@@ -18,6 +18,7 @@ import dev.eoslint.analyzer.model.Value;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -104,13 +105,16 @@ final class KeySearch {
       return;
     }
     ClientConfig own = consumer.configs().get(0);
-    List<Setting> stray = all.stream().filter(this::isStray).toList();
+    SpentSettings spent = new SpentSettings(module.project());
+    Predicate<Setting> mayReach =
+        each -> isStray(each) && !spent.isForAnother(each.site(), consumer.configs());
+    List<Setting> stray = all.stream().filter(mayReach).toList();
     // Without a sign that the repository has this consumer's settings, they come from elsewhere.
     if (stray.isEmpty()
         && !own.mentions(key)
         && (MergedSettings.areOwnWithOverrides(own)
             || isTransactionalAndMadeHere(consumer)
-            || definitions.of(UnusedSettings.GROUP_ID).stream().anyMatch(this::isStray))) {
+            || definitions.of(UnusedSettings.GROUP_ID).stream().anyMatch(mayReach))) {
       see(
           consumer,
           key,

@@ -1,11 +1,13 @@
 package dev.eoslint.analyzer.dialect.settings;
 
+import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.ConsumerFactoryFact;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.PipelineFact;
 import dev.eoslint.analyzer.model.AssumedPipeline;
 import dev.eoslint.analyzer.model.AssumedSettings;
+import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Environments;
 import dev.eoslint.analyzer.model.Servers;
 import dev.eoslint.analyzer.model.Setting;
@@ -31,12 +33,16 @@ import java.util.stream.Stream;
 final class Pairing {
   private final FactCollector facts;
   private final Modules modules;
+  private final ModuleContext module;
+  private final SpentSettings spent;
   private final ClientUse use;
   private final Set<Site> filled = new HashSet<>();
 
-  Pairing(FactCollector facts, Modules modules, ClientUse use) {
-    this.facts = facts;
-    this.modules = modules;
+  Pairing(ModuleContext module, ClientUse use) {
+    this.facts = module.facts();
+    this.modules = module.modules();
+    this.module = module;
+    this.spent = new SpentSettings(module.project());
     this.use = use;
   }
 
@@ -60,7 +66,9 @@ final class Pairing {
     if (!use.sends()) {
       Stream.concat(
               described.stream(),
-              facts.seen(ConsumerFactoryFact.class).stream().map(ConsumerFactoryFact::consumer))
+              facts.seen(ConsumerFactoryFact.class).stream()
+                  .map(ConsumerFactoryFact::consumer)
+                  .filter(factory -> !module.isInLibraryModule(factory.creation())))
           .forEach(consumer -> candidates.putIfAbsent(consumer.creation(), consumer));
     }
     List<ClientFact> consumers = List.copyOf(candidates.values());
@@ -83,7 +91,7 @@ final class Pairing {
    * A file for development does not say what production gets.
    */
   void fillIn(List<ClientFact> all) {
-    List<ClientFact> described =
+    List<ClientFact> deployed =
         all.stream()
             .filter(
                 each ->
@@ -92,12 +100,21 @@ final class Pairing {
             .toList();
     List<Site> open = use.openUsers();
     for (Site user : open) {
+      List<ClientFact> described =
+          deployed.stream().filter(each -> !isForAnother(each, user)).toList();
       if (isTransactional(user)) {
         fillIn(user, preferring(this::isBesideId, preferring(Pairing::hasGroup, described)));
       } else if (open.size() == 1) {
         fillIn(user, described);
       }
     }
+  }
+
+  private boolean isForAnother(ClientFact described, Site user) {
+    List<ClientConfig> lost = use.users().getOrDefault(user, List.of());
+    return described.configs().stream()
+        .flatMap(config -> config.settings().stream())
+        .anyMatch(setting -> spent.isForAnother(setting.site(), lost));
   }
 
   /** A constructor can be reached with all settings on one route, and its loop only on another. */

@@ -123,7 +123,7 @@ public final class SettingsDialect implements Dialect {
           facts.addProducer(client);
         }
       }
-      Pairing pairing = new Pairing(facts, module.modules(), use);
+      Pairing pairing = new Pairing(module, use);
       if (!isLibrary()) {
         pairing.pair(consumers);
         new MergedSettings(restatements, settingsOfClients(), unused).assumeIn(facts);

@@ -154,11 +154,15 @@ record SettingsMaps(ModuleContext module, Interpreter interpreter) {
         .toList();
   }
 
+  static boolean returnsMap(Method method) {
+    return MAPS.contains(method.returnType().simpleName());
+  }
+
   private static boolean fillsMap(Method method) {
     Set<String> calls = CalledNames.in(method);
     return method.body().isPresent()
         && !method.isConstructor()
-        && (MAPS.contains(method.returnType().simpleName())
+        && (returnsMap(method)
             || !Collections.disjoint(calls, Set.of("put", "setProperty", "of", "ofEntries")));
   }
 

@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.kafka.ConfigKeys;
 import dev.eoslint.analyzer.library.ClassPath;
 import dev.eoslint.analyzer.model.Demand;
 import dev.eoslint.analyzer.model.KafkaVersions;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.project.AnalysisUnit;
 import dev.eoslint.analyzer.project.ModuleDependencies;
 import dev.eoslint.analyzer.project.Modules;
@@ -55,5 +56,10 @@ public record ModuleContext(
   /** Returns the dependencies of the module under analysis. */
   public ModuleDependencies dependencies() {
     return modules.dependenciesOf(unit.main());
+  }
+
+  /** Returns whether a place is in a module that the application of this unit only depends on. */
+  public boolean isInLibraryModule(Site place) {
+    return !modules.owning(place.file()).equals(unit.main());
   }
 }

@@ -55,6 +55,7 @@ public final class ContainersInCode implements LibrarySemantics {
   private static final Set<String> LISTENER_SETTERS =
       Set.of("setMessageListener", "setupMessageListener");
 
+  private final ModuleContext module;
   private final FactCollector facts;
   private final ProducerFactories producers;
   private final ListenerConsumers consumers;
@@ -92,6 +93,7 @@ public final class ContainersInCode implements LibrarySemantics {
       AutoConfiguration boot,
       ProducerFactories producers) {
     this.factories = new ListenerContainers(beans, boot, new ContainerCustomizers(module), module);
+    this.module = module;
     this.facts = module.facts();
     this.producers = producers;
     this.consumers = new ListenerConsumers(module, boot);
@@ -234,7 +236,7 @@ public final class ContainersInCode implements LibrarySemantics {
   /**
    * Adds a container for each transactional factory whose containers are made out of view: for
    * endpoints that code registers, or by a library. Beside annotated listeners, and without such
-   * code, a factory is just unused.
+   * code, a factory is just unused. So is one that a library module declares for all its users.
    */
   public void addUnseen(Engine engine) {
     SpringBeans beans = factories.beans();
@@ -246,6 +248,9 @@ public final class ContainersInCode implements LibrarySemantics {
       return;
     }
     for (SpringBeans.Bean bean : factories.ownFactories()) {
+      if (user.isEmpty() && module.isInLibraryModule(bean.site())) {
+        continue;
+      }
       facts.startExecution(Optional.empty());
       Execution at = Execution.start(bean.method().owner(), engine);
       addUnseen(factories.boot().beanFactory().create(bean, at), bean.site(), at);
