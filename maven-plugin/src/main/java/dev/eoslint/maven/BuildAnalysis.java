@@ -72,7 +72,11 @@ final class BuildAnalysis {
   private LintResult only(Predicate<BuildModule> reporters) {
     return result.restrictedTo(
         finding -> reportersOf(finding).stream().anyMatch(reporters),
-        site -> reporterOf(site).filter(reporters).isPresent());
+        site -> reporterOf(site).filter(reporters).isPresent(),
+        place ->
+            result.owners().uncheckedFor(place).stream()
+                .flatMap(folder -> reactor.reporterOf(locate(folder)).stream())
+                .anyMatch(reporters));
   }
 
   private List<BuildModule> reportersOf(Finding finding) {

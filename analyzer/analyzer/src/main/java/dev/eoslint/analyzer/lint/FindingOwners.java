@@ -1,6 +1,8 @@
 package dev.eoslint.analyzer.lint;
 
+import dev.eoslint.analyzer.lint.account.MainCheckAccount;
 import dev.eoslint.analyzer.model.Internal;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
 import java.util.Collections;
 import java.util.HashMap;
@@ -22,19 +24,23 @@ public final class FindingOwners {
 
   /** Knows no application, so that a finding belongs only to its line. */
   public static final FindingOwners NONE =
-      new FindingOwners(finding -> Set.of(), file -> Set.of(), EffectCallers.NONE, List.of());
+      new FindingOwners(
+          finding -> Set.of(), place -> Set.of(), file -> Set.of(), EffectCallers.NONE, List.of());
 
   private final Function<Finding, Set<String>> harmed;
+  private final Function<Site, Set<String>> unchecked;
   private final Function<String, Set<String>> deployed;
   private final EffectCallers callers;
   private final List<Finding> outside;
 
   private FindingOwners(
       Function<Finding, Set<String>> harmed,
+      Function<Site, Set<String>> unchecked,
       Function<String, Set<String>> deployed,
       EffectCallers callers,
       List<Finding> outside) {
     this.harmed = harmed;
+    this.unchecked = unchecked;
     this.deployed = deployed;
     this.callers = callers;
     this.outside = outside;
@@ -49,11 +55,19 @@ public final class FindingOwners {
     Map<List<Object>, Finding> byPlace = new HashMap<>();
     onModel.forEach(finding -> byPlace.put(placeOf(finding), finding));
     Map<List<Object>, Set<String>> known = Collections.synchronizedMap(new HashMap<>());
+    Function<Site, Set<String>> unchecked =
+        site ->
+            known.computeIfAbsent(
+                List.of(MainCheckAccount.RULE, site), place -> modules.ofUnchecked(site));
     return new FindingOwners(
         finding ->
-            known.computeIfAbsent(
-                placeOf(finding),
-                place -> Optional.ofNullable(byPlace.get(place)).map(modules::of).orElse(Set.of())),
+            finding.rule().equals(MainCheckAccount.RULE)
+                ? unchecked.apply(finding.site())
+                : known.computeIfAbsent(
+                    placeOf(finding),
+                    place ->
+                        Optional.ofNullable(byPlace.get(place)).map(modules::of).orElse(Set.of())),
+        unchecked,
         modules::deployedBy,
         callers,
         List.of());
@@ -71,6 +85,11 @@ public final class FindingOwners {
   /** Returns whether a finding without parts belongs to a selection of paths from the root. */
   public boolean isSelected(Finding finding, Predicate<String> selection) {
     return selection.test(finding.site().file()) || harmedBy(finding).stream().anyMatch(selection);
+  }
+
+  /** Returns the folders of the modules for which a main check has not checked a place. */
+  public Set<String> uncheckedFor(Site place) {
+    return unchecked.apply(place);
   }
 
   /**
@@ -112,6 +131,7 @@ public final class FindingOwners {
     return new FindingOwners(
         finding ->
             Optional.ofNullable(modules.get(placeOf(finding))).orElseGet(() -> harmedBy(finding)),
+        unchecked,
         deployed,
         callers,
         outside);
@@ -119,10 +139,15 @@ public final class FindingOwners {
 
   FindingOwners withOutside(List<Finding> more) {
     return new FindingOwners(
-        harmed, deployed, callers, Stream.concat(outside.stream(), more.stream()).toList());
+        harmed,
+        unchecked,
+        deployed,
+        callers,
+        Stream.concat(outside.stream(), more.stream()).toList());
   }
 
   FindingOwners countingOnly(Predicate<Finding> kept) {
-    return new FindingOwners(harmed, deployed, callers, outside.stream().filter(kept).toList());
+    return new FindingOwners(
+        harmed, unchecked, deployed, callers, outside.stream().filter(kept).toList());
   }
 }

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Works out which applications a finding harms.
+ * Works out which applications a finding harms, or an unchecked place may harm.
  *
  * <p>Its line does not tell: a client in a shared library can be wrong for one application and
  * right for the next, and a manifest can lie anywhere. So where several units come into question,
@@ -36,13 +36,22 @@ final class HarmedModules {
   private final UnitModels models;
   private final KafkaApplication whole;
   private final BiFunction<String, List<DeployedModel>, List<Finding>> judge;
+  private final Function<List<DeployedModel>, Set<Site>> survey;
+  private final Map<AnalysisUnit, Set<Site>> unchecked = new HashMap<>();
   private final Map<Trial, Map<Site, Finding>> trials = new HashMap<>();
 
-  /** Takes a {@code judge} that gives the findings of one rule on a model. */
+  /**
+   * Creates it for one run.
+   *
+   * @param judge gives the findings of one rule on a model
+   * @param survey gives the places of a model that were not checked
+   */
   HarmedModules(
       UnitModels models,
       KafkaApplication whole,
-      BiFunction<String, List<DeployedModel>, List<Finding>> judge) {
+      BiFunction<String, List<DeployedModel>, List<Finding>> judge,
+      Function<List<DeployedModel>, Set<Site>> survey) {
+    this.survey = survey;
     this.models = models;
     this.whole = whole;
     this.judge = judge;
@@ -53,10 +62,39 @@ final class HarmedModules {
     List<AnalysisUnit> candidates = candidatesFor(finding.site());
     boolean isPrivate =
         candidates.size() == 1 && models.reading(finding.site().file()).findAny().isPresent();
-    List<AnalysisUnit> harmed = isPrivate ? candidates : harmedAmong(candidates, finding);
+    return foldersOf(isPrivate ? candidates : harmedAmong(candidates, finding), finding.site());
+  }
+
+  /**
+   * Returns the folders of the modules for which a place was not checked. If the model of no unit
+   * shows that, as for code that was not reached, it concerns the units that hold or use the place.
+   */
+  Set<String> ofUnchecked(Site place) {
+    List<AnalysisUnit> candidates = candidatesFor(place);
+    List<AnalysisUnit> showing =
+        candidates.stream().filter(unit -> uncheckedIn(unit).contains(place)).toList();
+    ApplicationModule holder = models.modules().owning(place.file());
+    Stream<AnalysisUnit> using =
+        models
+            .reading(place.file())
+            .filter(
+                unit ->
+                    unit.members().contains(holder) || uses(models.linked(Set.of(unit)), place));
+    return foldersOf(showing.isEmpty() ? using.toList() : showing, place);
+  }
+
+  private Set<Site> uncheckedIn(AnalysisUnit unit) {
+    return unchecked.computeIfAbsent(unit, first -> survey.apply(alone(Set.of(unit))));
+  }
+
+  private List<DeployedModel> alone(Set<AnalysisUnit> units) {
+    return models.deployed(units).stream().map(each -> each.withPeers(whole.peers())).toList();
+  }
+
+  private Set<String> foldersOf(List<AnalysisUnit> harmed, Site site) {
     return harmed.stream()
-        .filter(unit -> !onlyDependsOnOneOf(harmed, unit, finding.site()))
-        .flatMap(unit -> modulesOf(unit, finding.site()))
+        .filter(unit -> !onlyDependsOnOneOf(harmed, unit, site))
+        .flatMap(unit -> modulesOf(unit, site))
         .map(ApplicationModule::root)
         .collect(Collectors.toUnmodifiableSet());
   }
@@ -156,13 +194,7 @@ final class HarmedModules {
         trials.computeIfAbsent(
             new Trial(finding.rule(), units),
             trial ->
-                judge
-                    .apply(
-                        trial.rule(),
-                        models.deployed(units).stream()
-                            .map(each -> each.withPeers(whole.peers()))
-                            .toList())
-                    .stream()
+                judge.apply(trial.rule(), alone(units)).stream()
                     .collect(Collectors.toMap(Finding::site, Function.identity())));
     return Optional.ofNullable(found.get(finding.site()))
         .filter(same -> same.severity() != Severity.INFO || finding.severity() == Severity.INFO);

@@ -135,12 +135,13 @@ final class ItemSuppressions {
   }
 
   /** Returns the selected items, with those accepted that are suppressed or whose findings are. */
-  MainCheckAccount accountOf(Predicate<Finding> selected, Predicate<Site> sites) {
+  MainCheckAccount accountOf(
+      Predicate<Finding> selected, Predicate<Site> sites, Predicate<Site> unchecked) {
     Map<Finding, String> closed = new HashMap<>();
     suppressions.suppressed().forEach(each -> closed.put(each.finding(), sentence(each.reason())));
     return account
         .map(item -> reasons.containsKey(item) ? item.accepted(sentence(reasons.get(item))) : item)
-        .restrictedTo(selected, sites)
+        .restrictedTo(selected, sites, unchecked)
         .closing(closed);
   }
 

@@ -306,11 +306,18 @@ public record LintResult(
   /** Keeps the {@code selected} parts of findings, and all else that is at the given sites. */
   @Internal
   public LintResult restrictedTo(Predicate<Finding> selected, Predicate<Site> sites) {
+    return restrictedTo(selected, sites, place -> false);
+  }
+
+  /** Also keeps the items at the {@code unchecked} places that a main check has not decided. */
+  @Internal
+  public LintResult restrictedTo(
+      Predicate<Finding> selected, Predicate<Site> sites, Predicate<Site> unchecked) {
     List<Finding> outside =
         Stream.concat(withParts(selected.negate()).stream(), known.all().filter(selected.negate()))
             .toList();
     return filter(selected, sites, owners.withOutside(outside))
-        .withMainChecks(coverage.mainChecks().restrictedTo(selected, sites));
+        .withMainChecks(coverage.mainChecks().restrictedTo(selected, sites, unchecked));
   }
 
   /** Returns this result with other versions of some parts of its open findings. */

@@ -13,6 +13,7 @@ import dev.eoslint.analyzer.lint.account.MainCheckSurvey;
 import dev.eoslint.analyzer.lint.peer.Neighborhood;
 import dev.eoslint.analyzer.lint.peer.OwnMap;
 import dev.eoslint.analyzer.lint.peer.PeerFiles;
+import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.Client;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Demand;
@@ -181,7 +182,7 @@ final class LintRun {
             UnmetGuarantee.class,
             () -> promised ? UnmetGuarantee.in(promises.get(), read.lacksLibraries()) : List.of()));
     List<Finding> onModel = List.copyOf(judged);
-    FindingOwners owners = owners(onModel, runner, read.units(), amongPeers);
+    FindingOwners owners = owners(onModel, runner, read, amongPeers);
     Predicate<Finding> isReported =
         finding -> isEnabled(finding) && owners.isSelected(finding, selection::contains);
     Predicate<Site> covered = selection::coversAllOf;
@@ -215,14 +216,19 @@ final class LintRun {
     }
     SuppressionStep.Result silenced =
         new SuppressionStep(catalogue, runner, sources, read)
-            .run(judged, mainChecks(read, deployed, coverage, judged), allRead);
+            .run(
+                judged,
+                mainChecks(
+                    read, deployed, withGapsOfLibraries(coverage, read, sources, verdicts), judged),
+                allRead);
     Suppressions divided = silenced.findings();
     MainCheckAccount account =
         silenced
             .items()
             .accountOf(
                 finding -> owners.isSelected(finding, selection::contains),
-                site -> selection.contains(site.file()));
+                site -> selection.contains(site.file()),
+                place -> owners.uncheckedFor(place).stream().anyMatch(selection::contains));
     List<Finding> open = divided.open().stream().filter(this::isEnabled).toList();
     Mistakes mistakes = new Mistakes(amongPeers, runner.problems(), runner.byDefault(), profiles);
     RepeatedMistakes repeatedMistakes =
@@ -256,13 +262,15 @@ final class LintRun {
   }
 
   private FindingOwners owners(
-      List<Finding> findings, RuleRunner runner, UnitModels units, KafkaApplication whole) {
+      List<Finding> findings, RuleRunner runner, ReadApplication read, KafkaApplication whole) {
+    UnitModels units = read.units();
     return FindingOwners.of(
         findings,
         new HarmedModules(
             units,
             whole,
-            (rule, model) -> DeepStack.call(() -> runner.judgeAgain(rule, rules, model))),
+            (rule, model) -> DeepStack.call(() -> runner.judgeAgain(rule, rules, model)),
+            model -> DeepStack.call(() -> MainCheckSurvey.uncheckedIn(model, read, findings))),
         new EffectCallers(
             whole.flows(),
             finding -> runner.unmerged(finding).stream().map(redaction::of).toList(),
@@ -361,16 +369,41 @@ final class LintRun {
     return selection.contains(pipeline.first().entry().file());
   }
 
+  /**
+   * Returns the reported gaps, and those in the other modules that the selected applications use.
+   */
+  private List<CoverageGap> withGapsOfLibraries(
+      Coverage reported, ReadApplication read, SourceTree sources, Judged verdicts) {
+    Set<ApplicationModule> libraries =
+        read.units().all().stream()
+            .filter(unit -> selection.contains(unit.main().root()))
+            .flatMap(unit -> unit.classPath().stream())
+            .filter(module -> !selection.contains(module.root()))
+            .collect(Collectors.toSet());
+    if (libraries.isEmpty()) {
+      return reported.gaps();
+    }
+    Predicate<String> inLibrary =
+        file ->
+            !selection.contains(file) && libraries.contains(read.units().modules().owning(file));
+    Coverage more =
+        new CoverageSurvey(sources, inLibrary).of(read, List.of(), verdicts.flows(), List.of());
+    return Stream.concat(reported.gaps().stream(), more.gaps().stream()).distinct().toList();
+  }
+
   /** The findings do not depend on the items, and outlast a failure of these. */
   private MainCheckAccount mainChecks(
-      ReadApplication read, List<DeployedModel> deployed, Coverage coverage, List<Finding> judged) {
+      ReadApplication read,
+      List<DeployedModel> deployed,
+      List<CoverageGap> gaps,
+      List<Finding> judged) {
     try {
       return new MainCheckAccount(
           true,
           MainCheckSurvey.of(
               read,
               deployed,
-              coverage.gaps(),
+              gaps,
               judged,
               (rule, file) ->
                   catalogue.reportsIn(rule, file, settings)

@@ -55,13 +55,22 @@ public record MainCheckAccount(boolean surveyed, List<CheckedItem> items) {
         item -> item.mapTexts(text).withFindings(item.findings().stream().map(finding).toList()));
   }
 
-  /** Keeps an item with findings if one of them is selected, and any other if its site is. */
-  public MainCheckAccount restrictedTo(Predicate<Finding> selected, Predicate<Site> sites) {
+  /**
+   * Keeps an item with findings if one of them is selected, and any other if its site is.
+   *
+   * @param unchecked whether a place elsewhere that was not checked concerns the selection
+   */
+  public MainCheckAccount restrictedTo(
+      Predicate<Finding> selected, Predicate<Site> sites, Predicate<Site> unchecked) {
     List<CheckedItem> kept = new ArrayList<>();
     for (CheckedItem item : items) {
       List<Finding> own = item.findings().stream().filter(selected).toList();
       boolean goesBySite = item.findings().isEmpty() || item.outcome() == Outcome.NOT_CHECKED;
-      if (goesBySite ? sites.test(item.site()) : !own.isEmpty()) {
+      boolean undecided =
+          item.outcome() == Outcome.NOT_CHECKED || item.outcome() == Outcome.ACCEPTED;
+      if (goesBySite
+          ? sites.test(item.site()) || (undecided && unchecked.test(item.site()))
+          : !own.isEmpty()) {
         kept.add(item.withFindings(own));
       }
     }

@@ -4,15 +4,18 @@ import dev.eoslint.analyzer.analysis.ReadApplication;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.DeployedModel;
 import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Lists the items of the four main checks, with their outcomes. */
@@ -57,6 +60,17 @@ public final class MainCheckSurvey {
     return worst.values().stream()
         .map(item -> withCause(unlessOff(item, runs), causes, read))
         .toList();
+  }
+
+  /** Returns where the code of these models alone has an item that was not checked. */
+  public static Set<Site> uncheckedIn(
+      List<DeployedModel> models, ReadApplication read, List<Finding> findings) {
+    MainFindings main = new MainFindings(findings);
+    return models.stream()
+        .flatMap(model -> in(model.application(), main, read))
+        .filter(item -> item.outcome() == CheckedItem.Outcome.NOT_CHECKED)
+        .map(CheckedItem::site)
+        .collect(Collectors.toUnmodifiableSet());
   }
 
   private static CheckedItem withCause(

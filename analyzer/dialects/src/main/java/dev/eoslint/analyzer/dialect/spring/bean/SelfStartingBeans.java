@@ -10,19 +10,31 @@ import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The beans that Spring sets to work although no code calls them: runners, jobs and topologies. */
+/**
+ * The beans that Spring sets to work although no code calls them: runners, jobs, endpoints and
+ * topologies.
+ */
 public record SelfStartingBeans(ModuleContext module, SpringBeans beans) {
   private static final List<String> HOOKS =
       List.of(
           "ApplicationListener",
           "ApplicationRunner",
           "CommandLineRunner",
+          "DeleteMapping",
           "EventListener",
+          "GetMapping",
           "InitializingBean",
+          "JmsListener",
+          "PatchMapping",
           "PostConstruct",
+          "PostMapping",
+          "PutMapping",
+          "RabbitListener",
+          "RequestMapping",
           "Scheduled",
           "SmartLifecycle",
-          "StreamsBuilder");
+          "StreamsBuilder",
+          "TransactionalEventListener");
 
   /** Returns whether the Boot application may register such a bean of {@code file}. */
   public boolean areIn(SourceFile file) {
