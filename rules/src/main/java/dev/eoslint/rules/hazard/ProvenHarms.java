@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm.Kind;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.TargetChoice;
 import dev.eoslint.analyzer.rule.Advice;
 import dev.eoslint.analyzer.rule.EvidenceTable;
 import dev.eoslint.analyzer.rule.Mitigation;
@@ -98,6 +99,7 @@ public final class ProvenHarms {
         problems.stream()
             .map(problem -> afterRemoval(problem.site(), retries).orElse(problem))
             .map(this::withEvidence)
+            .map(this::withChoices)
             .toList());
   }
 
@@ -111,6 +113,16 @@ public final class ProvenHarms {
         .filter(harm -> harm.site().equals(site))
         .findFirst()
         .flatMap(advice::afterRemoval);
+  }
+
+  /** Returns a problem with the most certain of the paths to its harms. */
+  private Problem withChoices(Problem problem) {
+    return harms.stream()
+        .filter(harm -> harm.site().equals(problem.site()))
+        .map(ProvenHarm::path)
+        .min(Comparator.comparing(TargetChoice::isGuessed))
+        .map(problem::withChoicesOf)
+        .orElse(problem);
   }
 
   private Problem withEvidence(Problem problem) {

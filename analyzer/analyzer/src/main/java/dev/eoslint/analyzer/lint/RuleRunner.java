@@ -82,7 +82,9 @@ final class RuleRunner {
     EvidenceIndex evidence = new EvidenceIndex(application);
     return rule ->
         evidence.addedTo(
-            counterexamples.addedTo(ProofGate.admit(rule.judge(application), rule), rule), rule);
+            counterexamples.addedTo(
+                GuessGate.admit(ProofGate.admit(rule.judge(application), rule), rule), rule),
+            rule);
   }
 
   /** Returns the findings of one rule on other models, and leaves this runner as it is. */

@@ -13,5 +13,7 @@ public enum Circumstance {
   /** The framework is newer than the supported releases. */
   NEWER_RELEASE,
   /** The cause is a default of a transactional listener container, not the application's code. */
-  CONTAINER_DEFAULT
+  CONTAINER_DEFAULT,
+  /** Only a call whose target is a guess leads to the place. */
+  GUESSED_TARGET
 }

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.Proof;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.TargetChoice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -34,6 +35,7 @@ import java.util.stream.Stream;
  * @param proof how far a break of the transaction protocol is proven
  * @param circumstances the facts that can make it less severe than its rule
  * @param remedy its fix as code, and the cause that it shares with others
+ * @param choices how the calls of {@code path} that have several targets came to theirs
  */
 public record Problem(
     Site site,
@@ -51,7 +53,8 @@ public record Problem(
     Optional<EvidenceClass> evidence,
     @Internal Optional<Proof> proof,
     @Internal List<Circumstance> circumstances,
-    @Internal Remedy remedy) {
+    @Internal Remedy remedy,
+    @Internal List<TargetChoice> choices) {
 
   /** Copies the lists. */
   public Problem {
@@ -59,6 +62,7 @@ public record Problem(
     path = List.copyOf(path);
     causes = List.copyOf(causes);
     circumstances = List.copyOf(circumstances);
+    choices = List.copyOf(choices);
   }
 
   /** Creates a problem without a remedy. */
@@ -96,6 +100,45 @@ public record Problem(
         proof,
         circumstances,
         Remedy.NONE);
+  }
+
+  /** Creates a problem whose path is not in doubt. */
+  @Internal
+  public Problem(
+      Site site,
+      String message,
+      List<RelatedSite> related,
+      List<RelatedSite> path,
+      Optional<Severity> severity,
+      Optional<Confidence> confidence,
+      String why,
+      String fix,
+      Optional<FixIntent> intent,
+      Counterexample counterexample,
+      Optional<Mitigation> mitigation,
+      List<Object> causes,
+      Optional<EvidenceClass> evidence,
+      Optional<Proof> proof,
+      List<Circumstance> circumstances,
+      Remedy remedy) {
+    this(
+        site,
+        message,
+        related,
+        path,
+        severity,
+        confidence,
+        why,
+        fix,
+        intent,
+        counterexample,
+        mitigation,
+        causes,
+        evidence,
+        proof,
+        circumstances,
+        remedy,
+        List.of());
   }
 
   /** Creates a problem without a proof. */
@@ -245,7 +288,24 @@ public record Problem(
         steps.stream()
             .map(step -> new RelatedSite(step.site(), "calls " + step.description()))
             .toList();
-    return with(copy -> copy.path = labelled);
+    return with(copy -> copy.path = labelled).withChoicesOf(steps);
+  }
+
+  /** Returns this problem as reached over these calls, which it does not show. */
+  @Internal
+  public Problem withChoicesOf(List<CallStep> steps) {
+    List<TargetChoice> chosen =
+        steps.stream()
+            .map(CallStep::choice)
+            .filter(each -> !each.equals(TargetChoice.ONLY))
+            .toList();
+    return with(copy -> copy.choices = chosen);
+  }
+
+  /** Returns this problem with another message. */
+  @Internal
+  public Problem withMessage(String text) {
+    return with(copy -> copy.message = text);
   }
 
   /** Returns this problem with its own severity. */
@@ -335,7 +395,7 @@ public record Problem(
     change.accept(copy);
     return new Problem(
         site,
-        message,
+        copy.message,
         copy.related,
         copy.path,
         copy.severity,
@@ -349,10 +409,12 @@ public record Problem(
         copy.evidence,
         copy.proof,
         copy.circumstances,
-        copy.remedy);
+        copy.remedy,
+        copy.choices);
   }
 
   private final class MutableCopy {
+    String message = message();
     List<RelatedSite> related = related();
     List<RelatedSite> path = path();
     Optional<Severity> severity = severity();
@@ -367,5 +429,6 @@ public record Problem(
     Optional<Proof> proof = proof();
     List<Circumstance> circumstances = circumstances();
     Remedy remedy = remedy();
+    List<TargetChoice> choices = choices();
   }
 }

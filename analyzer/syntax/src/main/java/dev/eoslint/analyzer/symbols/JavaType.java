@@ -107,6 +107,11 @@ public final class JavaType {
         && symbol().isEmpty();
   }
 
+  /** Returns whether it says nothing of its object, as a type variable or {@code Object}. */
+  public boolean isVague() {
+    return arrayDepth == 0 && (isVariable() || is("java.lang.Object"));
+  }
+
   /** Returns the last part of the name. */
   public String simpleName() {
     return name.substring(name.lastIndexOf('.') + 1);

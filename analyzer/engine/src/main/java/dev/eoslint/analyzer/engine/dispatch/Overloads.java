@@ -17,6 +17,7 @@ import dev.eoslint.analyzer.symbols.TypeArguments;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 
@@ -54,6 +55,24 @@ public final class Overloads {
         .filter(index -> scores.get(index) == highest)
         .mapToObj(members::get)
         .toList();
+  }
+
+  /**
+   * Returns false if {@code method} of an object of {@code type} certainly cannot take the
+   * arguments. The compiler lets that pass for a generic interface, and the call then throws.
+   */
+  public static boolean mayTake(
+      TypeSymbol type, MethodSymbol method, List<AbstractValue> arguments, State state) {
+    Method declared = method.declaration();
+    int fixed = declared.parameters().size() - (declared.variableArity() ? 1 : 0);
+    return IntStream.range(0, Math.min(fixed, arguments.size()))
+        .allMatch(
+            index ->
+                Optional.of(TypeArguments.seenFrom(type, method.owner(), parameter(method, index)))
+                    .filter(wanted -> wanted.arrayDepth() == 0)
+                    .flatMap(JavaType::symbol)
+                    .map(wanted -> ObjectClasses.mayBe(arguments.get(index), wanted, state))
+                    .orElse(true));
   }
 
   /** Of unrelated types, a class wins over an interface. */

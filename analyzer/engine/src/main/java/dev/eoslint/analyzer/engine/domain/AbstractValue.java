@@ -60,10 +60,23 @@ public sealed interface AbstractValue {
    * One of several values, at least one of them not a scalar.
    *
    * @param alternatives two or more different values, none of them itself a choice
+   * @param selection how code has selected among them
    */
-  record Choice(List<AbstractValue> alternatives) implements AbstractValue {
+  record Choice(List<AbstractValue> alternatives, Selection selection) implements AbstractValue {
     public Choice {
       alternatives = List.copyOf(alternatives);
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Choice choice
+          && alternatives.equals(choice.alternatives)
+          && selection.isLike(choice.selection);
+    }
+
+    @Override
+    public int hashCode() {
+      return alternatives.hashCode();
     }
 
     @Override
@@ -79,9 +92,14 @@ public sealed interface AbstractValue {
    * @param sources ids of the objects whose data flows in
    * @param reply the yes-or-no query whose result it is, if it says no more than that
    * @param lostAt the first call that has returned it. Values that differ in it are equal
+   * @param selection how code has selected it among several objects
    */
   record Opaque(
-      Optional<JavaType> type, Set<Integer> sources, Optional<Reply> reply, Optional<Site> lostAt)
+      Optional<JavaType> type,
+      Set<Integer> sources,
+      Optional<Reply> reply,
+      Optional<Site> lostAt,
+      Selection selection)
       implements AbstractValue {
     public Opaque {
       sources = sources.isEmpty() ? Set.of() : Set.copyOf(sources);
@@ -94,7 +112,17 @@ public sealed interface AbstractValue {
 
     /** Creates a value that no call is known to have returned. */
     public Opaque(Optional<JavaType> type, Set<Integer> sources, Optional<Reply> reply) {
-      this(type, sources, reply, Optional.empty());
+      this(type, sources, reply, Optional.empty(), Selection.UNSEEN);
+    }
+
+    /** Returns the same value with another type. */
+    public Opaque as(Optional<JavaType> other) {
+      return new Opaque(other, sources, reply, lostAt, selection);
+    }
+
+    /** Returns the same value with other sources. */
+    public Opaque from(Set<Integer> others) {
+      return new Opaque(type, others, reply, lostAt, selection);
     }
 
     @Override
@@ -102,7 +130,8 @@ public sealed interface AbstractValue {
       return other instanceof Opaque opaque
           && type.equals(opaque.type)
           && sources.equals(opaque.sources)
-          && reply.equals(opaque.reply);
+          && reply.equals(opaque.reply)
+          && selection.isLike(opaque.selection);
     }
 
     @Override
@@ -128,8 +157,23 @@ public sealed interface AbstractValue {
   /** Returns this value as the result of {@code call}. */
   default AbstractValue returnedBy(Site call) {
     return this instanceof Opaque opaque && opaque.lostAt.isEmpty()
-        ? new Opaque(opaque.type, opaque.sources, opaque.reply, Optional.of(call))
+        ? new Opaque(opaque.type, opaque.sources, opaque.reply, Optional.of(call), opaque.selection)
         : this;
+  }
+
+  /** Returns how code has selected this value, if it can be one of several objects. */
+  default Selection selection() {
+    return Selection.UNSEEN;
+  }
+
+  /**
+   * Returns this value as selected in this way. Any value that is one known thing stays as it is.
+   */
+  default AbstractValue selected(Selection how) {
+    if (this instanceof Opaque opaque) {
+      return new Opaque(opaque.type, opaque.sources, opaque.reply, opaque.lostAt, how);
+    }
+    return this instanceof Choice choice ? new Choice(choice.alternatives, how) : this;
   }
 
   /** Returns the type if nothing else is known but perhaps what flows in. */
@@ -198,7 +242,7 @@ public sealed interface AbstractValue {
     if (this instanceof Scalar scalar) {
       return new Scalar(scalar.value, all, scalar.type);
     } else if (this instanceof Opaque opaque) {
-      return new Opaque(opaque.type, all, opaque.reply, opaque.lostAt);
+      return opaque.from(all);
     }
     return this;
   }
@@ -302,9 +346,31 @@ public sealed interface AbstractValue {
     boolean anything = alternatives.stream().anyMatch(Opaque.class::isInstance);
     if (alternatives.size() > MOST_ALTERNATIVES
         || (anything && alternatives.stream().noneMatch(Reference.class::isInstance))) {
-      return new Opaque(commonType(alternatives), union(alternatives), onlyReply(alternatives));
+      return new Opaque(commonType(alternatives), union(alternatives), onlyReply(alternatives))
+          .selected(selectionOf(values));
     }
-    return new Choice(alternatives);
+    return new Choice(
+        alternatives, selectionOf(values.stream().filter(Choice.class::isInstance).toList()));
+  }
+
+  /** Where paths with objects of different classes meet, the code's own branches have selected. */
+  private static Selection selectionOf(List<AbstractValue> values) {
+    List<AbstractValue> present = values.stream().filter(each -> !(each instanceof Null)).toList();
+    boolean differ =
+        present.size() > 1
+            && present.stream()
+                    .map(each -> each instanceof Opaque opaque ? opaque.type : each)
+                    .distinct()
+                    .count()
+                > 1;
+    return Selection.join(
+        present.stream()
+            .map(
+                each ->
+                    differ && each.selection().equals(Selection.UNSEEN) && !each.equals(opaque())
+                        ? Selection.BY_BRANCH
+                        : each.selection())
+            .toList());
   }
 
   /** A value that is replaced by {@code null} when it is absent still says the same. */

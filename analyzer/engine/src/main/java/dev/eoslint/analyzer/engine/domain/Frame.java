@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.engine.domain;
 
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.TargetChoice;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -87,7 +88,13 @@ public record Frame(
 
   /** Returns the frame of {@code callee} when this frame calls it. */
   public Frame calling(MethodSymbol callee, AbstractValue calleeSelf, Site call) {
-    List<CallStep> calls = CallPath.of(path).then(new CallStep(call, callee.displayName()));
+    return calling(callee, calleeSelf, call, TargetChoice.ONLY);
+  }
+
+  /** Returns the same for a callee that may be one of several targets of the call. */
+  public Frame calling(
+      MethodSymbol callee, AbstractValue calleeSelf, Site call, TargetChoice choice) {
+    List<CallStep> calls = CallPath.of(path).then(new CallStep(call, callee.displayName(), choice));
     return at(callee.owner(), Optional.of(callee), calleeSelf, calls, append(entered, callee));
   }
 

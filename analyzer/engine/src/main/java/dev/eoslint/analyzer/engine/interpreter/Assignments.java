@@ -103,7 +103,7 @@ record Assignments(Interpreter interpreter) {
                           && known.name().contains(".")
                           && !known.name().startsWith("java."));
       if (type.isPresent()) {
-        return new AbstractValue.Opaque(type, opaque.sources(), opaque.reply(), opaque.lostAt());
+        return opaque.as(type);
       }
     }
     return ScalarType.of(value).isNumeric()

@@ -112,6 +112,10 @@ record Branching(Interpreter interpreter, boolean ofLoop) {
     State otherwise = state.fork();
     new Strategies(interpreter).assume(condition, true, at);
     new Strategies(interpreter).assume(condition, false, at.with(otherwise));
+    if (interpreter.relevance().isWatched(at)) {
+      Selections.assume(condition, value, true, state);
+      Selections.assume(condition, value, false, otherwise);
+    }
     QueryDecisions.note(condition.site(), value, true, state);
     QueryDecisions.note(condition.site(), value, false, otherwise);
     Conditions.assume(condition, true, at);

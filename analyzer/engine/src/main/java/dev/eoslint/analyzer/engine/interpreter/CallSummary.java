@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.engine.exception.Thrown;
 import dev.eoslint.analyzer.engine.state.HeapChange;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
+import dev.eoslint.analyzer.model.TargetChoice;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,12 +72,14 @@ record CallSummary(
 
   /**
    * Returns whether a call in {@code other} surroundings and {@code there} belongs where this did.
+   * The actions of a guessed run keep their mark, so they cannot stand for those of a certain one.
    */
   boolean fits(Surroundings other, Frame there, State state) {
     return before.isOfSameExecution(state)
         && (reach == Relevance.Reach.NOTHING
             ? surroundings.keepsExceptions() || !other.keepsExceptions()
-            : surroundings.equals(other))
+            : surroundings.equals(other)
+                && (!TargetChoice.isGuessed(frame.path()) || TargetChoice.isGuessed(there.path())))
         && (reach != Relevance.Reach.CLIENT || frame.loops().equals(there.loops()));
   }
 

@@ -54,7 +54,7 @@ record Calls(Interpreter interpreter) {
     AbstractValue receiver =
         value instanceof AbstractValue.Null
             ? new UnsetClients(interpreter).heldBy(scope, at).orElse(value)
-            : strategies.orAny(scope, value, at);
+            : asDeclared(scope, value, at);
     EvaluatedCall evaluated = strategies.withKeyedValue(call, receiver, evaluated(call, at), at);
     if (!at.state().isReachable()) {
       return AbstractValue.opaque();
@@ -82,7 +82,28 @@ record Calls(Interpreter interpreter) {
           .withSources(result.sources());
     }
     AbstractValue typed = withDeclaredType(result, call, receiver, at);
-    return strategies.named(scope, receiver, evaluated, typed, at).orElse(typed);
+    return Selections.ofResult(
+        strategies.named(scope, receiver, evaluated, typed, at), receiver, evaluated, at.state());
+  }
+
+  /**
+   * Returns a receiver with the type of its expression, if its value has lost that of the project,
+   * as after a generic lookup or where many paths meet. The call then goes to the implementations.
+   */
+  private AbstractValue asDeclared(Expression written, AbstractValue value, ExecutionContext at) {
+    if (!(value instanceof AbstractValue.Opaque opaque)
+        || opaque.type().filter(type -> !type.isVague()).isPresent()
+        || !(at.frame().isStartup() || interpreter.relevance().isWatched(at))) {
+      return value;
+    }
+    return interpreter
+        .declaredType(written, at)
+        .filter(type -> type.arrayDepth() == 0 && type.symbol().isPresent())
+        .filter(
+            type ->
+                !at.frame().isStartup() || !interpreter.callTargets().rivalBeans(type).isEmpty())
+        .<AbstractValue>map(type -> opaque.as(Optional.of(type)))
+        .orElse(value);
   }
 
   /** What is taken from a container has the type that the container's variable declares. */
@@ -98,10 +119,7 @@ record Calls(Interpreter interpreter) {
     return result instanceof AbstractValue.Opaque opaque && lacksType(opaque)
         ? declaredType(scope, receiver, at)
             .flatMap(container -> GenericResults.of(container, call.name()))
-            .<AbstractValue>map(
-                known ->
-                    new AbstractValue.Opaque(
-                        Optional.of(known), opaque.sources(), opaque.reply(), opaque.lostAt()))
+            .<AbstractValue>map(known -> opaque.as(Optional.of(known)))
             .orElse(result)
         : result;
   }

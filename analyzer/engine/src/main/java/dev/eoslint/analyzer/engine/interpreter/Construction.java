@@ -65,6 +65,7 @@ record Construction(Interpreter interpreter) {
         .dispatch()
         .onOverloads(
             fitting,
+            call.site(),
             (constructor, path) -> {
               interpreter.recorder().constructs(call.site(), constructor);
               construct(type, Optional.of(constructor), self, call.arguments(), path);

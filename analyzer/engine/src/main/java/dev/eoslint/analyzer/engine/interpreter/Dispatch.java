@@ -4,6 +4,9 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.eoslint.analyzer.engine.dispatch.CallTargets;
 import dev.eoslint.analyzer.engine.dispatch.EvaluatedCall;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.domain.Selection;
+import dev.eoslint.analyzer.engine.interpreter.TargetChoices.Reason;
+import dev.eoslint.analyzer.engine.interpreter.TargetChoices.Target;
 import dev.eoslint.analyzer.engine.jdk.ComposedFunctions;
 import dev.eoslint.analyzer.engine.jdk.ExecutorSemantics;
 import dev.eoslint.analyzer.engine.jdk.OptionalSemantics;
@@ -21,6 +24,8 @@ import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.state.Witnesses;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TaskHooks;
@@ -34,7 +39,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
-import java.util.stream.Stream;
+import java.util.function.Function;
 
 /**
  * Performs virtual dispatch in the interpreter. By the abstract value of the receiver, it runs a
@@ -62,7 +67,7 @@ record Dispatch(Interpreter interpreter) {
               .map(map -> call(map, call, at))
               .toList());
     } else if (receiver instanceof AbstractValue.Choice choice) {
-      return onOneOf(ExecutorSemantics.withoutCovered(choice.alternatives(), at.state()), call, at);
+      return onOneOf(choice, call, at);
     }
     Optional<HeapObject> object = at.state().object(receiver, HeapObject.class);
     if (object.isEmpty()) {
@@ -71,7 +76,14 @@ record Dispatch(Interpreter interpreter) {
       return ComposedFunctions.compose(
               receiver, call.name(), call.arguments(), call.site(), at.state())
           .orElseGet(
-              () -> interpreter.closures().run(receiver, call.arguments(), at, Timing.IN_PLACE));
+              () ->
+                  interpreter
+                      .closures()
+                      .run(
+                          receiver,
+                          call.arguments(),
+                          at.with(interpreter.choices().ofFunction(call.site(), at.frame())),
+                          Timing.IN_PLACE));
     } else if (object.get() instanceof Instance instance) {
       return onInstance(receiver, instance, call, at);
     }
@@ -108,7 +120,9 @@ record Dispatch(Interpreter interpreter) {
   }
 
   private AbstractValue onOneOf(
-      List<AbstractValue> receivers, EvaluatedCall call, ExecutionContext at) {
+      AbstractValue.Choice choice, EvaluatedCall call, ExecutionContext at) {
+    List<AbstractValue> receivers =
+        ExecutorSemantics.withoutCovered(choice.alternatives(), at.state());
     List<AbstractValue> present =
         receivers.stream().filter(receiver -> !(receiver instanceof AbstractValue.Null)).toList();
     forgetWhichOne(present, at.state());
@@ -119,13 +133,45 @@ record Dispatch(Interpreter interpreter) {
             && OptionalSemantics.answersIfEmpty(call.name(), call.arguments().size());
     boolean builds =
         mayBeEmpty && call.name().equals("map") && !interpreter.relevance().isWatched(at);
-    AbstractValue result =
-        onPaths(
-            mayBeEmpty && !builds ? receivers : present,
-            (receiver, path) -> call(receiver, call, path),
-            at);
+    AbstractValue result = onEach(choice, mayBeEmpty && !builds ? receivers : present, call, at);
     forgetWhichOne(present, at.state());
     return builds ? AbstractValue.join(result, new AbstractValue.Null()) : result;
+  }
+
+  /** Makes the call on those of the alternatives of {@code choice} that can take its arguments. */
+  private AbstractValue onEach(
+      AbstractValue.Choice choice,
+      List<AbstractValue> receivers,
+      EvaluatedCall call,
+      ExecutionContext at) {
+    State state = at.state();
+    if (!Sequences.isStrategy(choice, state) || !hasCodeFor(choice, call, state)) {
+      return onPaths(receivers, (receiver, path) -> call(receiver, call, path), at)
+          .selected(choice.selection());
+    }
+    List<TypeSymbol> classes =
+        state.objects(choice, Instance.class).stream().map(Instance::type).distinct().toList();
+    Candidates candidates = new Candidates(interpreter, choice, classes, call, state);
+    List<Target> targets = new ArrayList<>();
+    for (AbstractValue receiver : receivers) {
+      Function<ExecutionContext, AbstractValue> run = path -> call(receiver, call, path);
+      Optional<TypeSymbol> type = state.object(receiver, Instance.class).map(Instance::type);
+      if (type.isEmpty()) {
+        Site code = state.creationOfCode(receiver).orElseGet(call::site);
+        targets.add(Target.at(code, "this function", Candidates.reasonOf(choice), run));
+      } else if (candidates.includes(type.get())) {
+        targets.add(Target.of(type.get(), candidates.reasonFor(type.get()), run));
+      }
+    }
+    return interpreter.choices().runEach(call.site(), targets, at);
+  }
+
+  /** Returns false for a call on an {@code Optional}, which is represented by its content. */
+  private static boolean hasCodeFor(AbstractValue.Choice choice, EvaluatedCall call, State state) {
+    return !OptionalSemantics.answersIfEmpty(call.name(), call.arguments().size())
+        || state.objects(choice, Instance.class).stream()
+            .anyMatch(
+                object -> !object.type().methods(call.name(), call.arguments().size()).isEmpty());
   }
 
   /**
@@ -171,12 +217,33 @@ record Dispatch(Interpreter interpreter) {
               : Optional.empty();
       return interpreter.libraryCalls().call(type, Optional.of(receiver), call, at);
     }
+    Optional<AbstractValue> bean = new Strategies(interpreter).byName(opaque, at.state());
+    if (bean.isPresent()) {
+      return call(bean.get(), call, at);
+    }
     return opaque
         .type()
         .flatMap(JavaType::symbol)
         .map(symbol -> onOpaque(opaque, symbol, UnfinishedFields.NONE, call, at))
         .orElseGet(
-            () -> interpreter.libraryCalls().call(opaque.type(), Optional.of(opaque), call, at));
+            () ->
+                interpreter
+                    .libraryCalls()
+                    .call(libraryTypeOf(opaque, call), Optional.of(opaque), call, at));
+  }
+
+  /**
+   * Returns the type of a receiver, unless it is {@code Object} and lacks the method that is
+   * called.
+   */
+  private static Optional<JavaType> libraryTypeOf(
+      AbstractValue.Opaque receiver, EvaluatedCall call) {
+    return receiver
+        .type()
+        .filter(
+            type ->
+                !type.is("java.lang.Object")
+                    || LibraryName.METHOD_OF_EVERY_OBJECT.matches(call.name()));
   }
 
   private AbstractValue onOpaque(
@@ -189,11 +256,24 @@ record Dispatch(Interpreter interpreter) {
     if (!constants.isEmpty()
         && receiver.type().orElseThrow().arrayDepth() == 0
         && !type.methods(call.name(), call.arguments().size()).isEmpty()) {
-      return onPaths(
-              constants,
-              (name, path) ->
-                  call(interpreter.enumConstants().constant(type, name, path), call, path),
-              at)
+      List<Target> targets =
+          constants.stream()
+              .map(
+                  name ->
+                      new Target(
+                          name,
+                          type.displayName() + "." + name,
+                          Optional.empty(),
+                          Candidates.reasonOf(receiver),
+                          path ->
+                              call(
+                                  interpreter.enumConstants().constant(type, name, path),
+                                  call,
+                                  path)))
+              .toList();
+      return interpreter
+          .choices()
+          .runEach(call.site(), targets, at)
           .withSources(receiver.sources());
     }
     List<TypeSymbol> running = implementations(receiver, type, call, at);
@@ -202,21 +282,30 @@ record Dispatch(Interpreter interpreter) {
         && objectOf(type, receiver, at) instanceof AbstractValue.Reference object) {
       return call(object, call, at);
     }
-    if (interpreter.callTargets().mayBeLambda(type, running)) {
-      return onPaths(
-          Stream.concat(running.stream(), Stream.of(type)).toList(),
-          (each, path) ->
-              each.equals(type)
-                  ? withoutBody(receiver, type, call, path)
-                  : onCandidate(each, receiver, inherited, call, path),
-          at);
+    if (running.isEmpty()) {
+      return withoutBody(receiver, type, call, at);
     }
-    return switch (running.size()) {
-      case 0 -> withoutBody(receiver, type, call, at);
-      case 1 -> onCandidate(running.get(0), receiver, inherited, call, at);
-      default ->
-          onPaths(running, (each, path) -> onCandidate(each, receiver, inherited, call, path), at);
-    };
+    Candidates candidates = new Candidates(interpreter, receiver, running, call, at.state());
+    List<Target> targets = new ArrayList<>();
+    for (TypeSymbol each : running) {
+      if (candidates.includes(each)) {
+        targets.add(
+            Target.of(
+                each,
+                candidates.reasonFor(each),
+                path -> onCandidate(each, receiver, inherited, call, path)));
+      }
+    }
+    if (interpreter.callTargets().mayBeLambda(type, running)) {
+      targets.add(
+          Target.of(
+              type,
+              Candidates.reasonOf(receiver),
+              path -> withoutBody(receiver, type, call, path)));
+    }
+    return targets.size() == 1
+        ? targets.get(0).run().apply(at)
+        : interpreter.choices().runEach(call.site(), targets, at);
   }
 
   /** Outside watched code, only those of many implementations run that lead to a client. */
@@ -317,7 +406,9 @@ record Dispatch(Interpreter interpreter) {
     return Optional.of(CallTargets.fitting(type, call, at.state()))
         .filter(fitting -> !fitting.isEmpty())
         .map(
-            fitting -> onOverloads(fitting, (method, path) -> enter(method, self, call, path), at));
+            fitting ->
+                onOverloads(
+                    fitting, call.site(), (method, path) -> enter(method, self, call, path), at));
   }
 
   /**
@@ -327,6 +418,7 @@ record Dispatch(Interpreter interpreter) {
   @CanIgnoreReturnValue
   AbstractValue onOverloads(
       List<MethodSymbol> fitting,
+      Site call,
       BiFunction<MethodSymbol, ExecutionContext, AbstractValue> run,
       ExecutionContext at) {
     List<MethodSymbol> others =
@@ -339,7 +431,20 @@ record Dispatch(Interpreter interpreter) {
     return others.size() > 1
             && Collections.disjoint(fitting, at.frame().entered())
             && interpreter.isThorough(at)
-        ? onPaths(others, run, at)
+        ? interpreter
+            .choices()
+            .runEach(
+                call,
+                others.stream()
+                    .map(
+                        method ->
+                            Target.at(
+                                method.declaration().nameSite(),
+                                "this overload of " + method.displayName(),
+                                Reason.GUESS,
+                                path -> run.apply(method, path)))
+                    .toList(),
+                at)
         : run.apply((others.isEmpty() ? fitting : others).get(0), at);
   }
 
@@ -350,7 +455,7 @@ record Dispatch(Interpreter interpreter) {
       return at.state().object(self, Closure.class).isPresent()
           ? call(self, call, at)
           : onOpaque(
-              new AbstractValue.Opaque(Optional.of(JavaType.of(method.owner())), Set.of()),
+              heirOf(method.owner(), self),
               method.owner(),
               UnfinishedFields.of(self, at.state()),
               call,
@@ -364,6 +469,19 @@ record Dispatch(Interpreter interpreter) {
     MethodSymbol called =
         interpreter.framework().proxyOf(method, call.site(), at.frame()).orElse(method);
     return interpreter.methodRuns().invoke(called, receiver, call.arguments(), call.site(), at);
+  }
+
+  /**
+   * Returns the receiver of an abstract method that is called on {@code self}. The object of an
+   * abstract class stands for that of each subclass, and any other is selected as it was.
+   */
+  private static AbstractValue.Opaque heirOf(TypeSymbol owner, AbstractValue self) {
+    Selection selection =
+        !(self instanceof AbstractValue.Opaque)
+            ? Selection.EACH
+            : self.sources().isEmpty() ? self.selection() : Selection.BY_RECORD;
+    return new AbstractValue.Opaque(
+        Optional.of(JavaType.of(owner)), Set.of(), Optional.empty(), Optional.empty(), selection);
   }
 
   private AbstractValue withoutBody(

@@ -75,13 +75,14 @@ public final class Interpreter {
   private final Calls calls = new Calls(this);
   private final CallTargets callTargets;
   private final Dispatch dispatch = new Dispatch(this);
+  private final TargetChoices choices = new TargetChoices(this);
   private final LibraryCalls libraryCalls = new LibraryCalls(this);
 
   private final MethodRuns methodRuns;
   private final Branching branching = new Branching(this, /* ofLoop= */ false);
   private final Closures closures = new Closures(this);
   private final ExceptionTypes exceptionTypes = new ExceptionTypes(this);
-  private final ExceptionReflection typeQuestions = new ExceptionReflection(this);
+  private final ClassReflection typeQuestions = new ClassReflection(this);
   private final Construction construction = new Construction(this);
 
   private final MutableFields laterChanges;
@@ -404,7 +405,7 @@ public final class Interpreter {
     return exceptionTypes;
   }
 
-  ExceptionReflection typeQuestions() {
+  ClassReflection typeQuestions() {
     return typeQuestions;
   }
 
@@ -414,6 +415,10 @@ public final class Interpreter {
 
   CallTargets callTargets() {
     return callTargets;
+  }
+
+  TargetChoices choices() {
+    return choices;
   }
 
   Dispatch dispatch() {

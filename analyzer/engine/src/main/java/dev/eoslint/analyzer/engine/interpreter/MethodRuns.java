@@ -229,7 +229,8 @@ final class MethodRuns {
   }
 
   private Frame frameOf(MethodSymbol method, AbstractValue self, Site site, ExecutionContext at) {
-    Frame frame = at.frame().calling(method, self, site);
+    Frame frame =
+        at.frame().calling(method, self, site, interpreter.choices().of(method, self, site, at));
     interpreter.framework().enters(method, frame);
     Optional<Frame.EnclosingScope> scope = interpreter.framework().around(method, frame);
     if (scope.isPresent()) {
@@ -279,8 +280,9 @@ final class MethodRuns {
     AbstractValue result = result(inside);
     inside.exits().passExceptionsTo(at.exits(), caller);
     CallResults.handOver(at.state(), caller);
-    return interpreter.typed(
-        result.withSources(dividing), method.declaration().returnType(), inside);
+    AbstractValue typed =
+        interpreter.typed(result.withSources(dividing), method.declaration().returnType(), inside);
+    return ClassReflection.withClassArgument(typed, method, arguments, at);
   }
 
   private static AbstractValue result(ExecutionContext inside) {

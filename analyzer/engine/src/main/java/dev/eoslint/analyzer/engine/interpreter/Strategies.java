@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.engine.interpreter;
 
 import dev.eoslint.analyzer.engine.dispatch.EvaluatedCall;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.domain.Selection;
 import dev.eoslint.analyzer.engine.jdk.KeyedStrategies;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.state.ConfigMap;
@@ -54,7 +55,16 @@ record Strategies(Interpreter interpreter) {
         return Optional.empty();
       }
     }
-    return left.size() == all.size() ? Optional.empty() : oneOf(left, at.state());
+    return left.size() == all.size()
+        ? Optional.empty()
+        : oneOf(left, at.state()).map(beans -> beans.selected(selectionOf(value)));
+  }
+
+  /** Returns how {@code value} was selected. A test makes no fact of an unknown value. */
+  private static Selection selectionOf(AbstractValue value) {
+    return value instanceof AbstractValue.Opaque && value.selection().equals(Selection.UNSEEN)
+        ? Selection.BY_UNKNOWN_KEY
+        : value.selection();
   }
 
   /** Narrows the local variables of a condition that has had this outcome. */
@@ -79,22 +89,38 @@ record Strategies(Interpreter interpreter) {
     }
   }
 
-  /** Returns the bean that a call takes by its name from the container, or from an injected map. */
-  Optional<AbstractValue> named(
+  /**
+   * Returns {@code result} with the name of its bean, if a call takes it by a constant name from
+   * the container or from an injected map. Its type is often only known from a later cast.
+   */
+  AbstractValue named(
       Expression scope,
       AbstractValue receiver,
       EvaluatedCall call,
       AbstractValue result,
       ExecutionContext at) {
-    Optional<String> name = call.arguments().stream().findFirst().flatMap(AbstractValue::text);
-    if (name.isEmpty() || !holdsBeansByName(scope, receiver, call.name(), at)) {
-      return Optional.empty();
-    }
-    return oneOf(
-        beansOf(result, at.state()).stream()
-            .filter(type -> interpreter.framework().isNamed(type, name.get()))
-            .toList(),
-        at.state());
+    return call.arguments().stream()
+        .findFirst()
+        .flatMap(AbstractValue::text)
+        .filter(name -> result instanceof AbstractValue.Opaque)
+        .filter(name -> holdsBeansByName(scope, receiver, call.name(), at))
+        .filter(name -> ClassReflection.ownClass(call.arguments().get(0), at).isEmpty())
+        .map(name -> result.selected(Selection.named(name)))
+        .orElse(result);
+  }
+
+  /** Returns the bean that {@code value} is by its name, if one of its type has that name. */
+  Optional<AbstractValue> byName(AbstractValue value, State state) {
+    return value
+        .selection()
+        .beanName()
+        .flatMap(
+            name ->
+                oneOf(
+                    beansOf(value, state).stream()
+                        .filter(type -> interpreter.framework().isNamed(type, name))
+                        .toList(),
+                    state));
   }
 
   /** A map that code has built is an object of the heap, or else the result of a call. */
@@ -154,21 +180,6 @@ record Strategies(Interpreter interpreter) {
             .scope()
             .filter(scope -> scope.isName(object.identifier()) || isPropertyOf(scope, object))
             .isPresent();
-  }
-
-  /**
-   * Where many paths with a bean each meet, their variable has lost its type. It can be any again.
-   */
-  AbstractValue orAny(Expression written, AbstractValue value, ExecutionContext at) {
-    return written instanceof Expression.Name
-            && value.equals(AbstractValue.opaque())
-            && mayChoose(at)
-        ? interpreter
-            .declaredType(written, at)
-            .map(AbstractValue::ofType)
-            .filter(any -> !beansOf(any, at.state()).isEmpty())
-            .orElse(value)
-        : value;
   }
 
   private boolean mayChoose(ExecutionContext at) {

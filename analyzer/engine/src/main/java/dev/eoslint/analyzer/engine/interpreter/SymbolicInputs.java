@@ -109,10 +109,8 @@ final class SymbolicInputs {
     // The caller of a method such as <T> T lookUp(Class<T>) knows the type better than the method.
     // A project class stays unknown: the elements of a loop would seem to hold one and the same
     // client.
-    JavaType known =
-        opaque.type().filter(first -> !first.isVariable() || hasCode(type)).orElse(type);
-    return new AbstractValue.Opaque(
-        Optional.of(known), opaque.sources(), opaque.reply(), opaque.lostAt());
+    JavaType known = opaque.type().filter(first -> !first.isVague() || hasCode(type)).orElse(type);
+    return opaque.as(Optional.of(known));
   }
 
   /** A library implements an interface that no class of the project does. */

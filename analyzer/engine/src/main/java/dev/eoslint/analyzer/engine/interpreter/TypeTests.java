@@ -1,7 +1,7 @@
 package dev.eoslint.analyzer.engine.interpreter;
 
+import dev.eoslint.analyzer.engine.dispatch.ObjectClasses;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
-import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -22,7 +22,10 @@ final class TypeTests {
   static Optional<Boolean> isInstance(AbstractValue value, TypeSymbol tested, State state) {
     List<Optional<Boolean>> answers =
         value.alternatives().stream()
-            .map(each -> classOf(each, state).map(type -> type.lineage().contains(tested)))
+            .map(
+                each ->
+                    ObjectClasses.ofInstance(each, state)
+                        .map(type -> type.lineage().contains(tested)))
             .distinct()
             .toList();
     return answers.size() == 1 ? answers.get(0) : Optional.empty();
@@ -37,9 +40,7 @@ final class TypeTests {
               .flatMap(JavaType::symbol)
               .filter(known -> !known.equals(type) && type.lineage().contains(known))
               .isPresent();
-      return wider
-          ? new AbstractValue.Opaque(Optional.empty(), opaque.sources(), opaque.reply())
-          : value;
+      return wider ? opaque.as(Optional.empty()) : value;
     }
     List<AbstractValue> fitting =
         value.alternatives().stream()
@@ -47,18 +48,6 @@ final class TypeTests {
             .toList();
     return fitting.isEmpty() || fitting.equals(value.alternatives())
         ? value
-        : AbstractValue.join(fitting);
-  }
-
-  /** An object that a container or an unseen caller has made may be of a subclass. */
-  private static Optional<TypeSymbol> classOf(AbstractValue value, State state) {
-    return state
-        .object(value, Instance.class)
-        .filter(object -> object.creation().isPresent() || isLeaf(object.type()))
-        .map(Instance::type);
-  }
-
-  private static boolean isLeaf(TypeSymbol type) {
-    return type.isConcreteClass() && type.project().subtypesOf(type).findAny().isEmpty();
+        : AbstractValue.join(fitting).selected(value.selection());
   }
 }

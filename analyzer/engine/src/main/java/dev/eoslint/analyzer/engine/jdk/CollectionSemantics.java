@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.engine.jdk;
 
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.domain.Selection;
 import dev.eoslint.analyzer.engine.spi.Engine.Timing;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
@@ -17,6 +18,7 @@ import dev.eoslint.analyzer.engine.state.Sequences;
 import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -250,11 +252,18 @@ final class CollectionSemantics implements LibrarySemantics {
     AbstractValue closure = invocation.arguments().get(0);
     Optional<ConfigMap> map = invocation.state().object(receiver, ConfigMap.class);
     if (map.isPresent()) {
-      runOver(closure, List.of(AbstractValue.opaque(), AbstractValue.opaque()), invocation);
+      runOver(
+          closure,
+          Collections.nCopies(2, AbstractValue.opaque().selected(Selection.EACH)),
+          invocation);
     } else if (receiver.typeIfOpaque().filter(GenericResults::isMap).isPresent()) {
       List<AbstractValue> entry =
           receiver.typeIfOpaque().orElseThrow().arguments().stream()
-              .map(type -> AbstractValue.ofType(type).withSources(receiver.sources()))
+              .map(
+                  type ->
+                      AbstractValue.ofType(type)
+                          .withSources(receiver.sources())
+                          .selected(receiver.selection().ofElement()))
               .toList();
       invocation
           .state()

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.engine.jdk;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.domain.ScalarType;
+import dev.eoslint.analyzer.engine.domain.Selection;
 import dev.eoslint.analyzer.engine.spi.Engine.Timing;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
@@ -60,7 +61,8 @@ final class MapSemantics implements LibrarySemantics {
                 Optional.of(JavaType.library("java.util.Set")),
                 receiver.sources(),
                 Optional.empty(),
-                receiver.lostAt()))
+                receiver.lostAt(),
+                receiver.selection()))
         : Optional.empty();
   }
 
@@ -329,7 +331,9 @@ final class MapSemantics implements LibrarySemantics {
         .engine()
         .run(
             function,
-            List.of(AbstractValue.opaque(), lookups.anyValue()),
+            List.of(
+                AbstractValue.opaque().selected(Selection.EACH),
+                lookups.anyValue().selected(Selection.EACH)),
             invocation.state(),
             invocation.frame().inLoop(invocation.site()),
             Timing.REPEATEDLY);

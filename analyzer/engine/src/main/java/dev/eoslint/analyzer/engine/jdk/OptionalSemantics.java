@@ -196,16 +196,19 @@ public final class OptionalSemantics implements LibrarySemantics {
   static AbstractValue wrapped(AbstractValue value, Invocation invocation) {
     if (value instanceof AbstractValue.Choice) {
       return AbstractValue.join(
-          value.alternatives().stream().map(each -> wrapped(each, invocation)).toList());
+              value.alternatives().stream().map(each -> wrapped(each, invocation)).toList())
+          .selected(value.selection());
     } else if (hasMethodsOfOptional(value, invocation.state())) {
       return invocation.newObject(OPTIONAL, Map.of(CONTENT, value));
     }
     return value instanceof AbstractValue.Opaque opaque
             && opaque.type().filter(type -> type.is(OPTIONAL)).isEmpty()
         ? new AbstractValue.Opaque(
-            Optional.of(JavaType.library(OPTIONAL).withArguments(opaque.type().stream().toList())),
-            opaque.sources(),
-            opaque.reply())
+                Optional.of(
+                    JavaType.library(OPTIONAL).withArguments(opaque.type().stream().toList())),
+                opaque.sources(),
+                opaque.reply())
+            .selected(opaque.selection())
         : value;
   }
 

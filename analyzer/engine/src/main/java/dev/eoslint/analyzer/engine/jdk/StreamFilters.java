@@ -2,9 +2,11 @@ package dev.eoslint.analyzer.engine.jdk;
 
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.domain.Selection;
 import dev.eoslint.analyzer.engine.query.QueryDecisions;
 import dev.eoslint.analyzer.engine.spi.Engine.Timing;
 import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
@@ -46,22 +48,20 @@ final class StreamFilters {
 
   private static AbstractValue test(AbstractValue element, Frame round, Invocation filter) {
     AbstractValue predicate = filter.arguments().get(0);
-    return filter
-        .engine()
-        .run(predicate, List.of(element), filter.state(), round, Timing.MAYBE)
-        .saying(false);
+    return filter.engine().run(predicate, List.of(element), filter.state(), round, Timing.MAYBE);
   }
 
   /** Returns {@code stream} after a filter, whose predicate runs in {@code round}. */
   static AbstractValue filtered(AbstractValue stream, Frame round, Invocation filter) {
     State state = filter.state();
     AbstractValue element = Sequences.element(stream, state);
-    AbstractValue passes = test(element, round, filter);
+    AbstractValue answer = test(element, round, filter);
+    AbstractValue passes = answer.saying(false);
     Set<Integer> questions = QueryDecisions.questions(passes, state);
     // A filter on the rows of a query does not decide on anything but the rows themselves.
     questions.removeAll(Sources.of(stream, state));
     if (questions.isEmpty()) {
-      return chosen(stream, element, round, filter).orElse(stream);
+      return tested(chosen(stream, element, round, filter).orElse(stream), answer, filter);
     }
     int label = state.allocate(new LibraryObject(LABEL, Optional.of(filter.site()), Map.of()));
     state.setStatus(
@@ -76,6 +76,32 @@ final class StreamFilters {
     }
     return state.reference(
         new Sequence(List.of(element.withSources(Set.of(label))), false, Optional.empty()));
+  }
+
+  /** Returns {@code stream} with the note that a test has selected among its strategies. */
+  private static AbstractValue tested(
+      AbstractValue stream, AbstractValue passes, Invocation filter) {
+    State state = filter.state();
+    AbstractValue element = Sequences.element(stream, state);
+    if (!Sequences.isStrategy(element, state) || passes.isKnown(true)) {
+      return stream;
+    }
+    Selection selection =
+        element.selection().tested(true, !passes.sources().isEmpty() || capturesRecord(filter));
+    return state
+        .object(stream, Sequence.class)
+        .<AbstractValue>map(
+            known ->
+                state.reference(
+                    new Sequence(List.of(element.selected(selection)), false, known.elementType())))
+        .orElseGet(() -> stream.selected(selection));
+  }
+
+  /** Returns whether the predicate names a variable with data of the record. */
+  private static boolean capturesRecord(Invocation filter) {
+    return filter.state().objects(filter.argumentOrOpaque(0), HeapObject.Closure.class).stream()
+        .flatMap(Sources::named)
+        .anyMatch(value -> !value.sources().isEmpty());
   }
 
   /** Returns the stream of the beans that can pass. A parallel stream has to stay what it is. */

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.engine.state;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.ScalarType;
 import dev.eoslint.analyzer.engine.domain.Scalars;
+import dev.eoslint.analyzer.engine.domain.Selection;
 import dev.eoslint.analyzer.engine.state.HeapObject.Closure;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
@@ -101,6 +102,23 @@ public final class Sequences {
 
   /** Returns what an element of {@code collection} can be. */
   public static AbstractValue element(AbstractValue collection, State state) {
+    AbstractValue element = anyElement(collection, state);
+    // A filter leaves its outcome on the element of a known stream, and on an unknown stream
+    // itself.
+    return element.selected(
+        (collection instanceof AbstractValue.Opaque ? collection : element)
+            .selection()
+            .ofElement());
+  }
+
+  /** Returns whether {@code value} is one of several objects or functions of the project. */
+  public static boolean isStrategy(AbstractValue value, State state) {
+    return value instanceof AbstractValue.Choice
+        ? value.alternatives().stream().filter(state::isCode).count() > 1
+        : value.sources().isEmpty() && value.typeIfOpaque().flatMap(JavaType::symbol).isPresent();
+  }
+
+  private static AbstractValue anyElement(AbstractValue collection, State state) {
     Optional<Sequence> sequence = state.object(collection, Sequence.class);
     if (sequence.isPresent()) {
       return elementOf(sequence.get(), state);
@@ -116,7 +134,8 @@ public final class Sequences {
           opaque.type().flatMap(JavaType::elementType),
           opaque.sources(),
           Optional.empty(),
-          opaque.lostAt());
+          opaque.lostAt(),
+          Selection.UNSEEN);
     }
     return state
         .object(collection, LibraryObject.class)
@@ -208,7 +227,7 @@ public final class Sequences {
                   each ->
                       each instanceof AbstractValue.Null
                           || state.object(each, Closure.class).isPresent())) {
-        return new AbstractValue.Choice(all);
+        return new AbstractValue.Choice(all, joined.selection());
       }
       values.forEach(each -> Escapes.escape(each, state));
     }
@@ -221,7 +240,8 @@ public final class Sequences {
     }
     AbstractValue any = anyOf(sequence.elements(), state);
     if (any instanceof AbstractValue.Opaque unknown && unknown.type().isEmpty()) {
-      return new AbstractValue.Opaque(sequence.elementType(), unknown.sources(), unknown.reply());
+      return new AbstractValue.Opaque(sequence.elementType(), unknown.sources(), unknown.reply())
+          .selected(unknown.selection());
     }
     AbstractValue known = sequence.complete() ? any : Constants.forgotten(any, state);
     boolean onlyOne = sequence.complete() && sequence.elements().size() == 1;

@@ -63,7 +63,8 @@ public final class Sources {
     return found;
   }
 
-  private static Stream<AbstractValue> named(HeapObject.Closure function) {
+  /** Returns the captured values that the code of a function names. */
+  public static Stream<AbstractValue> named(HeapObject.Closure function) {
     Set<String> names = new TreeSet<>();
     new TreeWalk(part -> part.simpleName().ifPresent(names::add)).visit(function.code());
     return names.stream().filter(function.captured()::containsKey).map(function.captured()::get);

@@ -91,7 +91,8 @@ public final class ValueEquivalence {
   }
 
   private boolean values(AbstractValue one, AbstractValue other, int depth) {
-    if (one.sources().isEmpty() != other.sources().isEmpty()) {
+    if (one.sources().isEmpty() != other.sources().isEmpty()
+        || (Sequences.isStrategy(one, left) && !one.selection().equals(other.selection()))) {
       return false;
     } else if (one instanceof AbstractValue.Reference a
         && other instanceof AbstractValue.Reference b) {

@@ -190,6 +190,16 @@ public final class UnreadCalls {
             .isEmpty();
   }
 
+  /** Returns whether the receiver has lost its type, so that any code of the project may run. */
+  private static boolean isOnAnyObject(UnfollowedCall call) {
+    return call.receiver()
+            .flatMap(AbstractValue::typeIfOpaque)
+            .filter(JavaType::isVague)
+            .isPresent()
+        && !call.arguments().isEmpty()
+        && !Guess.SETTING_METHOD.matches(call.method());
+  }
+
   private boolean staysInProcess(UnfollowedCall call) {
     // What a stream or a client has written has a row of its own.
     if ((call.arguments().isEmpty() && Guess.RELEASING_METHOD.matches(call.method()))
@@ -206,7 +216,7 @@ public final class UnreadCalls {
                         first -> idleCode.isIdle(type, call.method())))
         .isPresent()) {
       return true;
-    } else if (call.reason() == UnfollowedCall.Reason.PAST_A_LIMIT) {
+    } else if (call.reason() == UnfollowedCall.Reason.PAST_A_LIMIT || isOnAnyObject(call)) {
       return false;
     } else if (commands.defaults().changesOwnObject(UnseenCalls.outward(call, true, false))) {
       return true;

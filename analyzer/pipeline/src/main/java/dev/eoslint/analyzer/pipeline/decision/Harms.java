@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
@@ -141,8 +142,8 @@ record Harms(FlowCode code, Search search, FactCollector facts) {
         step.site(),
         step.action() instanceof Step.Send send ? send.topic() : "",
         suspect
-            .filter(it -> loss.cause() == Cause.BUFFERED)
-            .map(SuspectCandidate::path)
+            .filter(any -> loss.cause() == Cause.BUFFERED || !atStep)
+            .map(it -> loss.cause() == Cause.BUFFERED ? it.path() : pathThrough(it, step))
             .orElse(step.path()),
         loss.violation().counterexample(),
         stake,
@@ -153,6 +154,21 @@ record Harms(FlowCode code, Search search, FactCollector facts) {
             .map(new CommittedMarks(code)::explain)
             .orElse(Explanation.NONE),
         evidence);
+  }
+
+  /**
+   * Returns the path to the work that a suspect loses, with only the choices that lead to the
+   * suspect. A catch around a bus loses the work of whichever handler runs.
+   */
+  private static List<CallStep> pathThrough(SuspectCandidate suspect, Step work) {
+    return work.path().stream()
+        .map(
+            step ->
+                suspect.path().stream()
+                    .filter(step::equals)
+                    .findFirst()
+                    .orElseGet(() -> new CallStep(step.site(), step.description())))
+        .toList();
   }
 
   private Kind kindOf(Loss loss, Stake stake) {

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.pipeline.suspect;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Suspect;
+import dev.eoslint.analyzer.model.TargetChoice;
 import dev.eoslint.analyzer.pipeline.call.Work;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.Collection;
@@ -63,7 +64,12 @@ record Call(
   }
 
   List<CallStep> pathInto(String callee) {
-    return Stream.concat(scope.path().stream(), Stream.of(new CallStep(site, callee))).toList();
+    return pathInto(callee, TargetChoice.ONLY);
+  }
+
+  List<CallStep> pathInto(String callee, TargetChoice choice) {
+    return Stream.concat(scope.path().stream(), Stream.of(new CallStep(site, callee, choice)))
+        .toList();
   }
 
   SuspectCandidate candidate(Suspect.Kind kind, String name, Collection<Work> work) {

@@ -11,6 +11,7 @@ import dev.eoslint.analyzer.knowledge.library.ReportingMethods;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Suspect;
+import dev.eoslint.analyzer.model.TargetChoice;
 import dev.eoslint.analyzer.pipeline.call.KnownCalls;
 import dev.eoslint.analyzer.pipeline.call.KnownCalls.Meaning;
 import dev.eoslint.analyzer.pipeline.call.KnownCalls.OutwardCall;
@@ -62,7 +63,16 @@ final class Calls {
     observed.filter(it -> it.role() == Role.WORK).ifPresent(write -> note(call, write));
     call.arguments().forEach(each -> each.exempt(Exemption.RESULT_KEPT));
     List<Operand> results = new ArrayList<>();
-    Runnable walk = () -> targets.forEach(target -> results.add(enter(target, call, visits)));
+    Runnable walk =
+        () ->
+            targets.forEach(
+                target ->
+                    results.add(
+                        enter(
+                            target,
+                            Targets.choiceOf(target, targets, call, visits),
+                            call,
+                            visits)));
     if (targets.size() > 1 && visits.stream().allMatch(visit -> visit.entered().isEmpty())) {
       pass.remotely(walk);
     } else {
@@ -96,13 +106,13 @@ final class Calls {
     return matters ? Targets.of(call) : List.of();
   }
 
-  private Operand enter(MethodSymbol target, Call call, List<Visit> visits) {
+  private Operand enter(MethodSymbol target, TargetChoice choice, Call call, List<Visit> visits) {
     Summary callee =
         pass.summarize(
             target,
             call.receiver().orElse(call.scope().self()),
             call.arguments(),
-            call.pathInto(target.displayName()));
+            call.pathInto(target.displayName(), choice));
     if (runsElsewhere(target, call, visits)) {
       return futures.started(call, target.displayName(), callee);
     }

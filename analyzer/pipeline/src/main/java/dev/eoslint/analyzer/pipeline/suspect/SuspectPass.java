@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.TargetChoice;
 import dev.eoslint.analyzer.pipeline.call.KnownCalls;
 import dev.eoslint.analyzer.pipeline.call.Work;
 import dev.eoslint.analyzer.pipeline.suspect.Operand.Trait;
@@ -66,14 +67,16 @@ public final class SuspectPass {
   private record Input(
       Object code,
       boolean remote,
+      boolean guessed,
       boolean handling,
       List<Set<Trait>> traits,
       List<Site> functions) {}
 
-  private Input input(Object code, Operand self, List<Operand> arguments) {
+  private Input input(Object code, Operand self, List<Operand> arguments, List<CallStep> path) {
     return new Input(
         code,
         remote,
+        TargetChoice.isGuessed(path),
         handling,
         Stream.concat(Stream.of(self), arguments.stream()).map(this::traitsOf).toList(),
         arguments.stream()
@@ -170,7 +173,8 @@ public final class SuspectPass {
   }
 
   private static int weight(SuspectCandidate candidate) {
-    return (candidate.exemption().isEmpty() ? 4 : 0)
+    return (candidate.exemption().isEmpty() ? 8 : 0)
+        + (TargetChoice.isGuessed(candidate.path()) ? 0 : 4)
         + (candidate.isRemote() ? 0 : 2)
         + (candidate.work().isEmpty() ? 0 : 1);
   }
@@ -220,7 +224,7 @@ public final class SuspectPass {
     code.captured().forEach(name -> around.locals().put(name, Operand.from(arguments)));
     Expression closure = code.closure().orElseThrow();
     return once(
-        input(closure.site(), self, arguments),
+        input(closure.site(), self, arguments, path),
         () -> summarize(new Operand.Function(closure, around), arguments, path));
   }
 
@@ -252,7 +256,7 @@ public final class SuspectPass {
             new Summary(),
             !declared.returnType().name().equals("void"));
     return once(
-        input(method, self, given),
+        input(method, self, given, path),
         () ->
             run(
                 declared.isGenerated() ? declared.nameSite() : declared.site(),

@@ -1,13 +1,17 @@
 package dev.eoslint.analyzer.pipeline.suspect;
 
+import dev.eoslint.analyzer.engine.record.Visit;
+import dev.eoslint.analyzer.model.TargetChoice;
 import dev.eoslint.analyzer.pipeline.suspect.Operand.Trait;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TaskHooks;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Resolves a call to the project's methods that it can enter, by declared types alone (class
@@ -38,6 +42,32 @@ final class Targets {
         .flatMap(JavaType::symbol)
         .map(type -> implementations(type, call.method(), count))
         .orElseGet(List::of);
+  }
+
+  /**
+   * Returns how {@code target} was chosen among the {@code targets} of a call: as the interpreter
+   * has noted it in its most certain visit, or else by a guess if there are several.
+   */
+  static TargetChoice choiceOf(
+      MethodSymbol target, List<MethodSymbol> targets, Call call, List<Visit> visits) {
+    if (visits.stream().allMatch(visit -> visit.entered().isEmpty()) && targets.size() > 1) {
+      return new TargetChoice.Guess(
+          call.site(),
+          target.owner().displayName(),
+          targets.stream().map(Targets::idOf).collect(Collectors.toSet()),
+          Set.of(idOf(target)));
+    }
+    return visits.stream()
+        .flatMap(visit -> visit.entered().stream())
+        .filter(code -> code.method().equals(Optional.of(target)))
+        .map(code -> code.frame().path())
+        .map(path -> path.get(path.size() - 1).choice())
+        .min(Comparator.comparing(choice -> choice instanceof TargetChoice.Guess))
+        .orElse(TargetChoice.ONLY);
+  }
+
+  private static String idOf(MethodSymbol method) {
+    return method.declaration().nameSite().toString();
   }
 
   /** Returns the declared type of a call's result, if the project declares the method. */

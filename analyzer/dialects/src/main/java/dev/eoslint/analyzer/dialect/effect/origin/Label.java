@@ -73,6 +73,6 @@ public enum Label {
     }
     Set<Integer> left = new TreeSet<>(value.sources());
     among(value.sources(), state).map(Use::source).forEach(left::remove);
-    return new AbstractValue.Opaque(opaque.type(), left, opaque.reply(), opaque.lostAt());
+    return opaque.from(left);
   }
 }

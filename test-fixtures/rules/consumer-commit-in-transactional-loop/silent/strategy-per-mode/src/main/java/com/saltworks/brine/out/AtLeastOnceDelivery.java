@@ -15,7 +15,7 @@ public final class AtLeastOnceDelivery implements Delivery {
 
     @Override
     public void deliver(ConsumerRecords<String, String> records, Consumer<String, String> source) {
-        records.forEach(r -> producer.send(new ProducerRecord<>("brine-levels", r.key(), r.value()))); // expect: unchecked-send
+        records.forEach(r -> producer.send(new ProducerRecord<>("brine-levels", r.key(), r.value()))); // expect: unchecked-send (info)
         producer.flush();
         source.commitSync();
     }

@@ -1,0 +1,102 @@
+package dev.eoslint.analyzer.engine.interpreter;
+
+import dev.eoslint.analyzer.engine.dispatch.EvaluatedCall;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.domain.Selection;
+import dev.eoslint.analyzer.engine.query.Syntax;
+import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
+import dev.eoslint.analyzer.engine.state.Sequences;
+import dev.eoslint.analyzer.engine.state.Sources;
+import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.model.Value;
+import java.util.List;
+import java.util.Set;
+
+/** Notes on a value how a lookup or a test has selected it. See {@link Selection}. */
+final class Selections {
+
+  private static final Set<String> LOOKUPS =
+      Set.of("get", "getOrDefault", "getIfPresent", "computeIfAbsent", "getBean");
+
+  private Selections() {}
+
+  /**
+   * Returns the result of a call with its selection. That of a lookup depends on the key, and a
+   * part of a selected object, such as the value of an entry, is selected as that object is.
+   */
+  static AbstractValue ofResult(
+      AbstractValue result, AbstractValue receiver, EvaluatedCall call, State state) {
+    if (call.arguments().isEmpty()) {
+      return result.selection().equals(Selection.UNSEEN)
+              && receiver.selection().beanName().isEmpty()
+          ? result.selected(receiver.selection())
+          : result;
+    } else if (!LOOKUPS.contains(call.name())
+        || result.selection().beanName().isPresent()
+        || state.projectTypeOf(receiver).isPresent()) {
+      return result;
+    }
+    AbstractValue key = call.arguments().get(0);
+    // An index that no call has returned is that of a loop or a chain.
+    return isList(receiver, state) && key.lostAt().isEmpty()
+        ? result.selected(receiver.selection().ofElement())
+        : result.selected(byKey(key, state));
+  }
+
+  private static boolean isList(AbstractValue value, State state) {
+    return state.object(value, Sequence.class).isPresent()
+        || value.typeIfOpaque().filter(Sequences::isCollection).isPresent();
+  }
+
+  /** A key hands its own selection on, as each name in a list selects a handler in turn. */
+  private static Selection byKey(AbstractValue key, State state) {
+    if (!Sources.of(key, state).isEmpty()) {
+      return Selection.BY_RECORD;
+    } else if (!key.selection().equals(Selection.UNSEEN)) {
+      return key.selection();
+    }
+    return key instanceof AbstractValue.Choice || key.asValue().hasPart(Value.OneOf.class)
+        ? Selection.BY_BRANCH
+        : Selection.BY_UNKNOWN_KEY;
+  }
+
+  /**
+   * Notes the outcome of an open condition on the local variables that it asks something.
+   *
+   * @param value what the condition evaluates to
+   */
+  static void assume(Expression condition, AbstractValue value, boolean outcome, State state) {
+    List<Expression> parts = Syntax.partsOf(condition);
+    for (Expression part : parts) {
+      if (part instanceof Expression.Call || part instanceof Expression.InstanceOf) {
+        for (Expression operand : Syntax.partsOf(part)) {
+          operand.simpleName().ifPresent(name -> assume(name, parts, value, outcome, state));
+        }
+      }
+    }
+  }
+
+  private static void assume(
+      String name, List<Expression> condition, AbstractValue value, boolean outcome, State state) {
+    state
+        .variable(name)
+        .filter(held -> Sequences.isStrategy(held, state))
+        .ifPresent(
+            held -> {
+              boolean byRecord =
+                  !value.sources().isEmpty()
+                      || condition.stream()
+                          .flatMap(part -> part.simpleName().flatMap(state::variable).stream())
+                          .anyMatch(operand -> !operand.sources().isEmpty());
+              // A comparison selects the element that is equal.
+              boolean unequal =
+                  condition.get(0) instanceof Expression.Binary test
+                      && test.operator().equals("!=");
+              Selection tested = held.selection().tested(outcome != unequal, byRecord);
+              if (!tested.equals(held.selection())) {
+                state.assign(name, held.selected(tested));
+              }
+            });
+  }
+}
