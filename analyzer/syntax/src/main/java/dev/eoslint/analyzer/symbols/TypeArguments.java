@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.symbols;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** What the type variables of a super type stand for in one of its subtypes. */
 public final class TypeArguments {
@@ -17,6 +18,30 @@ public final class TypeArguments {
     return variables.isEmpty() || subtype.equals(declaring)
         ? written
         : substitute(written, variables, of(subtype, declaring));
+  }
+
+  /** Returns the same for an object of a parameterized type. A raw one leaves the variables. */
+  public static JavaType seenFrom(JavaType object, TypeSymbol declaring, JavaType written) {
+    return object
+        .symbol()
+        .map(
+            type ->
+                substitute(
+                    seenFrom(type, declaring, written),
+                    type.declaration().typeParameters(),
+                    object.arguments()))
+        .orElse(written);
+  }
+
+  /** Returns the super types of a type that are not in the sources, with their arguments. */
+  public static Stream<JavaType> unreadParentsOf(JavaType type) {
+    return type.symbol().stream()
+        .flatMap(own -> own.lineage().stream())
+        .flatMap(
+            owner ->
+                owner.superTypes().stream()
+                    .filter(parent -> parent.symbol().isEmpty())
+                    .map(parent -> seenFrom(type, owner, parent)));
   }
 
   /** Returns whether an object of {@code subtype} can stand where {@code declared} is written. */

@@ -31,6 +31,7 @@ import dev.eoslint.analyzer.dialect.effect.persistence.PropertyCopies;
 import dev.eoslint.analyzer.dialect.effect.persistence.SessionStatements;
 import dev.eoslint.analyzer.dialect.effect.persistence.StatementExecutions;
 import dev.eoslint.analyzer.dialect.effect.persistence.TableKeys;
+import dev.eoslint.analyzer.dialect.effect.persistence.UnreadSaves;
 import dev.eoslint.analyzer.dialect.reactor.ReactiveSemantics;
 import dev.eoslint.analyzer.dialect.spi.Dialect;
 import dev.eoslint.analyzer.dialect.spi.DialectSession;
@@ -60,13 +61,15 @@ public final class EffectDialect implements Dialect {
     EffectPlacement placement = new EffectPlacement(module.facts());
     EffectReporter reporter = new EffectReporter(placement, catalogue.get());
     TableKeys keys = new TableKeys(module.project(), module.facts()::addGap);
-    LibrarySemantics effects = libraries(reporter, keys, module, catalogue.get());
+    EntityMappings mappings = new EntityMappings(catalogue.get(), keys);
+    LibrarySemantics effects = libraries(reporter, mappings, module, catalogue.get());
     // A reactive client sends its request on subscription, which only Reactor's semantics see.
     List<LibrarySemantics> semantics =
         List.of(
             new ReactiveSemantics(effects),
             effects,
             keys,
+            new UnreadSaves(mappings),
             new StoreSetup(module),
             reporter,
             new GeneratedValues(),
@@ -91,13 +94,12 @@ public final class EffectDialect implements Dialect {
 
   /** What libraries do outside Kafka: requests, database writes, mail, key-value stores. */
   private LibrarySemantics libraries(
-      EffectReporter reporter, TableKeys keys, ModuleContext module, Catalogue catalogue) {
+      EffectReporter reporter, EntityMappings mappings, ModuleContext module, Catalogue catalogue) {
     JavaProject project = module.project();
     Function<String, Optional<KafkaVersion>> versions = module.dependencies()::version;
     RequestInterceptors interceptors = new RequestInterceptors(project, catalogue);
     StatementExecutions executions = new StatementExecutions(reporter);
     MapperFiles files = new MapperFiles(project);
-    EntityMappings mappings = new EntityMappings(catalogue, keys);
     EntityCallbacks callbacks =
         new EntityCallbacks(
             project, module.facts(), new IdleCode(harmless.get()).allowingReads(catalogue));

@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
 import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
 import dev.eoslint.analyzer.dialect.effect.persistence.SqlWrite;
+import dev.eoslint.analyzer.dialect.effect.persistence.UnreadSaves;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.CallObserver;
@@ -95,12 +96,7 @@ public final class CommandEffects implements CallObserver, FlowTracker {
       reporter.happens(EffectKind.SQL, name, statement.get(), call);
       return;
     }
-    Basis basis =
-        role != Commands.Role.COMMAND
-            ? Basis.SEEMS_REPEATABLE
-            : new CommandSigns(call, target).arePresent()
-                ? Basis.UNKNOWN_CODE
-                : Basis.UNKNOWN_EFFECT;
+    Basis basis = basisOf(call, target, role);
     boolean database =
         statement.isPresent() || target.guesser().occursIn(Guess.DATABASE_WORD, name);
     reporter.mayHappen(
@@ -109,6 +105,20 @@ public final class CommandEffects implements CallObserver, FlowTracker {
         statement.orElseGet(() -> WriteDescription.unknown(basis).carrying(keys.of(call))),
         call);
     reporter.ledger().addCommand(storeOf(target));
+  }
+
+  /** Returns what suggests that a retry repeats a change. An entity's id says more than names. */
+  private static Basis basisOf(Invocation call, Collaborator target, Commands.Role role) {
+    Optional<UnreadSaves.Row> row =
+        call.engine().semantics(UnreadSaves.class).stream()
+            .flatMap(saves -> saves.rowOfRetry(call).stream())
+            .findFirst();
+    if (row.isPresent()) {
+      return row.get() == UnreadSaves.Row.SAME ? Basis.SEEMS_REPEATABLE : Basis.UNKNOWN_CODE;
+    } else if (role != Commands.Role.COMMAND) {
+      return Basis.SEEMS_REPEATABLE;
+    }
+    return new CommandSigns(call, target).arePresent() ? Basis.UNKNOWN_CODE : Basis.UNKNOWN_EFFECT;
   }
 
   /** Returns in what way the result may tell a retry from the first attempt. */

@@ -173,14 +173,8 @@ record RepositoryType(
 
   private static Stream<JavaType> libraryParentsOf(JavaType type) {
     return type.symbol().filter(TypeSymbol::isInterface).stream()
-        .flatMap(
-            own ->
-                own.lineage().stream()
-                    .flatMap(
-                        owner ->
-                            owner.superTypes().stream()
-                                .filter(parent -> parent.symbol().isEmpty())
-                                .map(parent -> TypeArguments.seenFrom(own, owner, parent))));
+        .map(JavaType::of)
+        .flatMap(TypeArguments::unreadParentsOf);
   }
 
   /** Replaces the type parameters of {@code owner} in {@code parent} by those of {@code type}. */

@@ -87,6 +87,32 @@ final class WrittenEntity {
         .meeting(mapping.client().conflict(otherKey(), invocation));
   }
 
+  /**
+   * Returns whether an upsert in a retry would meet the row of the first attempt, since the id
+   * comes from the record. A generator of the application's own may keep an id that is given.
+   */
+  boolean hasIdentifierOfRecord() {
+    boolean keepsId =
+        switch (mapping.identifier()) {
+          case ASSIGNED, GIVEN_IF_MISSING -> true;
+          case GENERATED -> mapping.client() == StoreClient.HIBERNATE && !hasStandardGenerator();
+          case UNKNOWN -> false;
+        };
+    ValueOrigins id = identifier();
+    return keepsId
+        && !isNew()
+        && !alwaysInserts()
+        && id.parts().contains(Origin.RECORD)
+        && !id.changesOnRetry();
+  }
+
+  /** Returns whether a retry has another id, or leaves it to the store again. */
+  boolean getsNewIdentifier() {
+    return mapping.identifier() != EntityMapping.Identifier.UNKNOWN
+        && (identifier().changesOnRetry()
+            || (isNew() && mapping.identifier() != EntityMapping.Identifier.ASSIGNED));
+  }
+
   StoreClient client() {
     return mapping.client();
   }
