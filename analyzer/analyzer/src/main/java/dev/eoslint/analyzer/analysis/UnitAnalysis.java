@@ -11,6 +11,7 @@ import dev.eoslint.analyzer.engine.interpreter.Budget;
 import dev.eoslint.analyzer.engine.interpreter.Interpreter;
 import dev.eoslint.analyzer.engine.jdk.JdkSemantics;
 import dev.eoslint.analyzer.engine.spi.CompositeFramework;
+import dev.eoslint.analyzer.engine.spi.EventRoutes;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.environment.Configurations;
 import dev.eoslint.analyzer.environment.JarClasses;
@@ -239,6 +240,10 @@ final class UnitAnalysis {
         EntryPoints.of(
             project,
             new RelevanceFilter(triggers.clients(), triggers.hints()),
+            semantics.stream()
+                .filter(EventRoutes.class::isInstance)
+                .map(EventRoutes.class::cast)
+                .toList(),
             file -> own.contains(file) || file.isInLibrary() || started.test(file));
     Interpreter interpreter =
         new Interpreter(

@@ -6,12 +6,14 @@ import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
 import dev.eoslint.analyzer.dialect.spring.delivery.ProxyAnnotations;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.spi.EventRoutes;
 import dev.eoslint.analyzer.engine.spi.FrameworkModel;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.ThirdPartySemantics;
 import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.facts.Transactions;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.source.Deferred;
@@ -32,7 +34,7 @@ import java.util.stream.Stream;
  * <p>Source: {@code SimpleApplicationEventMulticaster} of the Spring Framework, and {@code
  * EventPublishingRepositoryProxyPostProcessor} of Spring Data.
  */
-final class EventSemantics implements ThirdPartySemantics, FrameworkModel {
+final class EventSemantics implements ThirdPartySemantics, FrameworkModel, EventRoutes {
 
   private static final String CONTEXT = "org.springframework.context.";
   private static final String ANNOTATION = CONTEXT + "event.EventListener";
@@ -44,6 +46,7 @@ final class EventSemantics implements ThirdPartySemantics, FrameworkModel {
 
   private static final String AGGREGATE = "org.springframework.data.domain.AbstractAggregateRoot";
   private static final Set<String> REGISTERING = Set.of("registerEvent", "andEvent");
+  private static final String OBJECT = "java.lang.Object";
   private static final String MODULE_LISTENER = "ApplicationModuleListener";
   private static final String REGISTERED = "registered domain events";
 
@@ -56,16 +59,22 @@ final class EventSemantics implements ThirdPartySemantics, FrameworkModel {
   /** When a listener gets its event. */
   private enum Phase {
     AT_ONCE,
-    AT_COMMIT,
+    BEFORE_COMMIT,
+    AFTER_COMMIT,
     /** After a rollback too, which is not followed. */
     AT_END,
     /** Only after a rollback, or in a transaction of Spring Modulith. */
     NOT_FOLLOWED
   }
 
-  private record Subscription(MethodSymbol method, String eventType, Phase phase) {
+  private record Subscription(MethodSymbol method, JavaType event, Phase phase) {
+    boolean takes(Set<String> types) {
+      return types.contains(event.name()) || event.is(OBJECT);
+    }
+
     boolean isDelivered(Frame publisher) {
       return phase == Phase.AT_ONCE
+          || (phase == Phase.BEFORE_COMMIT && Transactions.around(publisher).database().isPresent())
           || (phase != Phase.NOT_FOLLOWED
               && ProxyAnnotations.reachesTransactionalListeners(publisher));
     }
@@ -74,6 +83,36 @@ final class EventSemantics implements ThirdPartySemantics, FrameworkModel {
   EventSemantics(SpringBeans beans, FactCollector facts) {
     this.beans = beans;
     this.facts = facts;
+  }
+
+  @Override
+  public List<String> listenerWords() {
+    return List.of("EventListener", "ApplicationListener");
+  }
+
+  @Override
+  public List<String> publisherWordsOf(MethodSymbol method) {
+    Stream<Subscription> own =
+        method.declaration().name().equals("onApplicationEvent")
+            ? subscriptions(method, List.of(), Phase.AT_ONCE).stream()
+            : subscriptionsOf(method).stream();
+    return own.filter(each -> each.phase() == Phase.AT_ONCE || each.phase() == Phase.BEFORE_COMMIT)
+        .flatMap(each -> publisherWordsOf(each.event()))
+        .toList();
+  }
+
+  /** Spring publishes its own events. A type of the JDK says too little to find those of others. */
+  private static Stream<String> publisherWordsOf(JavaType event) {
+    TypeSymbol own = event.symbol().orElse(null);
+    if (own != null) {
+      return Stream.concat(Stream.of(own), own.project().subtypesOf(own))
+          .map(TypeSymbol::displayName);
+    } else if (event.name().startsWith("java.") || event.is(CONTEXT + "ApplicationEvent")) {
+      return Stream.concat(Stream.of("publishEvent"), REGISTERING.stream().sorted());
+    }
+    return event.isVariable() || event.name().startsWith("org.springframework.")
+        ? Stream.empty()
+        : Stream.of(event.simpleName());
   }
 
   @Override
@@ -112,7 +151,7 @@ final class EventSemantics implements ThirdPartySemantics, FrameworkModel {
             && beans.mentions("EnableAsync"))
         || subscriptions.get().stream()
             .filter(each -> each.phase() == Phase.AT_END || !each.isDelivered(publish.frame()))
-            .anyMatch(each -> types.contains(each.eventType()) || mayReceive(each, event));
+            .anyMatch(each -> each.takes(types) || mayReceive(each, event));
   }
 
   /** Returns whether a listener takes any event, or a subtype of what is known of this one. */
@@ -198,7 +237,7 @@ final class EventSemantics implements ThirdPartySemantics, FrameworkModel {
   private void publish(AbstractValue event, Invocation call) {
     Set<String> types = typesOf(event, call.state());
     subscriptions.get().stream()
-        .filter(each -> types.contains(each.eventType()) && each.isDelivered(call.frame()))
+        .filter(each -> each.takes(types) && each.isDelivered(call.frame()))
         .map(Subscription::method)
         .distinct()
         .forEach(method -> deliver(method, event, call));
@@ -256,7 +295,8 @@ final class EventSemantics implements ThirdPartySemantics, FrameworkModel {
                         switch (ProxyAnnotations.constant(listener, "phase")) {
                           case "AFTER_ROLLBACK" -> Phase.NOT_FOLLOWED;
                           case "AFTER_COMPLETION" -> Phase.AT_END;
-                          default -> Phase.AT_COMMIT;
+                          case "BEFORE_COMMIT" -> Phase.BEFORE_COMMIT;
+                          default -> Phase.AFTER_COMMIT;
                         })
                         .stream());
     return Stream.concat(
@@ -280,6 +320,6 @@ final class EventSemantics implements ThirdPartySemantics, FrameworkModel {
                         value.expression() instanceof Expression.ClassLiteral literal
                             ? Stream.of(value.scope().resolve(literal.type()))
                             : Stream.empty());
-    return types.map(type -> new Subscription(method, type.name(), phase)).toList();
+    return types.map(type -> new Subscription(method, type, phase)).toList();
   }
 }

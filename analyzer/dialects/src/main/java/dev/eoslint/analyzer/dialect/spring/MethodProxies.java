@@ -83,7 +83,7 @@ final class MethodProxies implements FrameworkModel {
     Optional<Frame.EnclosingScope> phase =
         advised
             .eventListener()
-            .filter(listener -> !advised.async())
+            .filter(listener -> !advised.async() && !staysInTransaction(listener, frame))
             .map(listener -> eventPhase(listener, frame));
     Frame inPhase = phase.map(frame::inScope).orElse(frame);
     return transactional.flatMap(annotation -> transaction(annotation, inPhase)).or(() -> phase);
@@ -102,6 +102,12 @@ final class MethodProxies implements FrameworkModel {
   static boolean isIntercepted(MethodSymbol method, Frame frame) {
     return !CallStack.isSelfInvocation(frame)
         || !method.owner().project().filesContaining("ASPECTJ").isEmpty();
+  }
+
+  /** Returns whether a listener runs in a database transaction that its publisher has open. */
+  private static boolean staysInTransaction(MergedAnnotation listener, Frame frame) {
+    return ProxyAnnotations.constant(listener, "phase").equals("BEFORE_COMMIT")
+        && Transactions.around(frame).database().isPresent();
   }
 
   private static Frame.EnclosingScope eventPhase(MergedAnnotation listener, Frame frame) {

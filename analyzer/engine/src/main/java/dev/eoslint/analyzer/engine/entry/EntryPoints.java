@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.engine.entry;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.eoslint.analyzer.engine.query.CalledNames;
+import dev.eoslint.analyzer.engine.spi.EventRoutes;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.SourceFile;
@@ -28,6 +29,7 @@ public final class EntryPoints {
   private final Map<SourceFile, List<TypeSymbol>> files = new LinkedHashMap<>();
   private final Set<TypeSymbol> outer = new HashSet<>();
   private final Set<MethodSymbol> loops = new HashSet<>();
+  private final Set<String> soughtEvents = new HashSet<>();
   private final RelevanceFilter filter;
 
   private EntryPoints(JavaProject project, RelevanceFilter filter) {
@@ -43,6 +45,15 @@ public final class EntryPoints {
    */
   public static EntryPoints of(
       JavaProject project, RelevanceFilter filter, Predicate<SourceFile> own) {
+    return of(project, filter, List.of(), own);
+  }
+
+  /** Finds the same, and the code that reaches a client by publishing an event. */
+  public static EntryPoints of(
+      JavaProject project,
+      RelevanceFilter filter,
+      List<EventRoutes> events,
+      Predicate<SourceFile> own) {
     EntryPoints entries = new EntryPoints(project, filter);
     ClientUsers users = new ClientUsers(project, entries.callers);
     Predicate<SourceFile> unseen = own.and(file -> !entries.files.containsKey(file));
@@ -55,18 +66,52 @@ public final class EntryPoints {
     }
     // Callers further out matter only if they add something, such as a transaction around the call,
     // or the order of calls that a main method shows.
+    List<String> words =
+        Stream.concat(
+                Stream.of("main"), events.stream().flatMap(each -> each.listenerWords().stream()))
+            .toList();
     Predicate<SourceFile> hinted =
-        unseen.and(filter.hinted(project).or(project.sources().perhapsContaining(List.of("main"))));
-    List<TypeSymbol> added =
-        entries.include(users.virtual(entries.types(), hinted), filter.withoutHints());
-    while (!added.isEmpty()) {
-      entries.outer.addAll(added);
-      added = entries.include(users.direct(added, hinted), filter.withoutHints());
+        unseen.and(filter.hinted(project).or(project.sources().perhapsContaining(words)));
+    List<TypeSymbol> reached = entries.types();
+    while (!reached.isEmpty()) {
+      List<TypeSymbol> added =
+          entries.include(users.virtual(reached, hinted), filter.withoutHints());
+      while (!added.isEmpty()) {
+        entries.outer.addAll(added);
+        added = entries.include(users.direct(added, hinted), filter.withoutHints());
+      }
+      reached = entries.includePublishers(events, own);
     }
     entries.loops.addAll(
         new PollLoops(entries.callers, method -> entries.includeUsers(users.of(method, own)))
             .around(withClients));
     return entries;
+  }
+
+  /**
+   * Includes the code whose events go to a listener that leads to a client, and returns its types.
+   * It looks for each event once.
+   */
+  private List<TypeSymbol> includePublishers(List<EventRoutes> events, Predicate<SourceFile> own) {
+    List<String> words =
+        types().stream()
+            .flatMap(TypeSymbol::declaredMethods)
+            .filter(callers::contains)
+            .flatMap(
+                method -> events.stream().flatMap(each -> each.publisherWordsOf(method).stream()))
+            .filter(soughtEvents::add)
+            .toList();
+    List<SourceFile> publishers =
+        words.stream()
+            .flatMap(word -> project.sources().javaFilesPerhapsContaining(word).stream())
+            .distinct()
+            .filter(file -> own.test(file) && !file.test() && !file.isInLibrary())
+            .filter(file -> project.frontend().usesOneOf(file, Set.copyOf(words)))
+            .toList();
+    publishers.stream()
+        .filter(file -> !files.containsKey(file))
+        .forEach(file -> outer.addAll(project.typesIn(file)));
+    return include(publishers.stream(), new RelevanceFilter(filter.ofFiles(), words));
   }
 
   private static List<TypeSymbol> ofLibraries(List<TypeSymbol> types) {
