@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.symbols;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -18,6 +19,26 @@ public record Resolution<T>(List<T> found, boolean complete) {
 
   static <T> Resolution<T> of(Optional<T> answer, boolean complete) {
     return new Resolution<>(answer.stream().toList(), complete && answer.isPresent());
+  }
+
+  /** Returns whether the answer is complete, and all that was found passes {@code test}. */
+  public boolean all(Predicate<? super T> test) {
+    return complete && found.stream().allMatch(test);
+  }
+
+  /** Returns whether something that was found passes {@code test}. */
+  public boolean any(Predicate<? super T> test) {
+    return found.stream().anyMatch(test);
+  }
+
+  /** Returns whether nothing was found, although something may be there. */
+  public boolean isUnknown() {
+    return !complete && found.isEmpty();
+  }
+
+  /** Returns whether it is certain that there is nothing to find. */
+  public boolean isNone() {
+    return complete && found.isEmpty();
   }
 
   public Stream<T> stream() {

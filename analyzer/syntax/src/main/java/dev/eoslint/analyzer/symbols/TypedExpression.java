@@ -182,7 +182,7 @@ public record TypedExpression(Expression expression, TypeSymbol in) {
         : expression instanceof Expression.Creation && method.isConstructor();
   }
 
-  /** Returns the nearest method that a call may mean. */
+  /** Returns the nearest method that a call may mean. It may be a guess, and proves nothing. */
   public Optional<MethodSymbol> likelyCallee() {
     return expression instanceof Expression.Call ? callees().first() : Optional.empty();
   }
@@ -192,7 +192,7 @@ public record TypedExpression(Expression expression, TypeSymbol in) {
     return resolver().typeOf(this);
   }
 
-  /** Returns the same, whether it is certain or a guess. */
+  /** Returns its type, whether that is certain or a guess. It proves nothing. */
   public Optional<JavaType> likelyType() {
     return types().first();
   }

@@ -7,9 +7,9 @@ import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.Resolution;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import dev.eoslint.analyzer.symbols.TypedExpression;
-import java.util.List;
 import java.util.Set;
 
 /** Recognises code that logs, counts or acknowledges, and neither keeps nor signals a failure. */
@@ -71,17 +71,16 @@ public final class InertCode {
 
   private boolean isInertCall(Expression.Call call) {
     TypedExpression code = new TypedExpression(call, owner);
-    List<MethodSymbol> helpers =
+    Resolution<MethodSymbol> helpers =
         code.receiver().flatMap(TypedExpression::ownField).isPresent()
-            ? code.callees().found()
-            : code.ownCallees();
-    if (helpers.isEmpty()) {
+            ? code.callees()
+            : new Resolution<>(code.ownCallees(), /* complete= */ true);
+    if (helpers.isUnknown() || helpers.isNone()) {
       return Reporting.isReport(call.name()) || Guess.BOOKKEEPING_METHOD.matches(call.name());
     }
     return depth < DEEPEST_HELPER
-        && helpers.stream()
-            .allMatch(
-                helper -> new InertCode(helper.owner(), depth + 1).test(helper.declaration()));
+        && helpers.all(
+            helper -> new InertCode(helper.owner(), depth + 1).test(helper.declaration()));
   }
 
   private boolean test(Method method) {

@@ -168,7 +168,7 @@ public record EmptyCollections(Frame frame) {
    * Returns the local variable or parameter that {@code use} names, if it keeps its first value.
    */
   private static Optional<LocalSymbol> unassigned(TypedExpression use) {
-    return use.local().filter(local -> local.assignments().found().isEmpty());
+    return use.local().filter(local -> local.assignments().isNone());
   }
 
   private static boolean isEmptyFactory(Expression.Call call, TypeSymbol in) {

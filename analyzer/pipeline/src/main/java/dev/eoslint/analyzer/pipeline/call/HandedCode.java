@@ -13,6 +13,7 @@ import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.Guesser;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TaskHooks;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.ArrayList;
@@ -106,9 +107,11 @@ final class HandedCode {
   }
 
   private boolean works(HeapObject.Closure closure) {
-    return Syntax.declaredAround(closure.code().site(), closure.in())
-        .filter(method -> !idleCode.isIdleFunction(closure.code(), method))
-        .isPresent();
+    return !idleCode.isIdleFunction(
+        closure.code(),
+        Syntax.declaredAround(closure.code().site(), closure.in())
+            .map(MethodSymbol::owner)
+            .orElse(closure.in()));
   }
 
   /** A library can only call back the methods of a type that it knows. */

@@ -3,13 +3,13 @@ package dev.eoslint.analyzer.dialect.effect.call;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
 import dev.eoslint.analyzer.dialect.effect.catalogue.HarmlessLibraries;
 import dev.eoslint.analyzer.engine.dispatch.AnonymousClasses;
-import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
-import dev.eoslint.analyzer.knowledge.names.Guess;
-import dev.eoslint.analyzer.knowledge.names.LibraryName;
+import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.LocalSymbol;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import dev.eoslint.analyzer.symbols.TypedExpression;
@@ -21,22 +21,22 @@ import java.util.stream.Stream;
 
 /**
  * Shows from its syntax that code does no work outside the process, as advice for logs and metrics
- * does.
+ * does. A call on a receiver of unknown type may do any work.
  *
  * @param queries the tables that tell which calls only read another system; empty if a read counts
  *     as work
  */
 public record IdleCode(HarmlessLibraries libraries, Optional<Catalogue> queries) {
-  private static final String GET_BEAN = "getBean";
-
-  /** An abort discards what these have sent. */
-  private static final Set<String> SENDERS =
-      Set.of(
-          "org.springframework.kafka.core.KafkaTemplate",
-          "org.springframework.kafka.core.KafkaOperations");
-
-  private static final Set<String> FUNCTIONS =
+  private static final Set<String> TASKS =
       Set.of("java.util.function.Supplier", "java.lang.Runnable");
+
+  private static final List<LibraryMethod> RUNNING =
+      List.of(
+          LibraryMethod.FOR_EACH,
+          LibraryMethod.MAPS,
+          LibraryMethod.SUBMITS,
+          LibraryMethod.STARTS_TASK,
+          LibraryMethod.CALLS_BACK);
 
   /** Creates a proof for which even a read is work, since its answer can decide what else runs. */
   public IdleCode(HarmlessLibraries libraries) {
@@ -53,161 +53,164 @@ public record IdleCode(HarmlessLibraries libraries, Optional<Catalogue> queries)
 
   /** Returns whether {@code method} and what it calls do no work outside the process. */
   public boolean isIdle(MethodSymbol method) {
-    return isIdle(method, new HashSet<>());
+    return proof().isIdle(method);
   }
 
   /** Returns whether {@code type} has methods of this name, and all of them are idle. */
   public boolean isIdle(TypeSymbol type, String name) {
-    List<MethodSymbol> methods = methodsNamed(name, type);
-    Set<MethodSymbol> seen = new HashSet<>();
-    return !methods.isEmpty() && methods.stream().allMatch(method -> isIdle(method, seen));
+    List<MethodSymbol> methods = methodsNamed(name, type).toList();
+    return !methods.isEmpty() && methods.stream().allMatch(proof()::isIdle);
   }
 
   /** Returns whether a lambda or method reference that is written in {@code in} does no work. */
-  public boolean isIdleFunction(Expression function, MethodSymbol in) {
-    Set<MethodSymbol> seen = new HashSet<>();
-    return Syntax.partsOf(function).stream().allMatch(part -> isIdle(part, in.owner(), seen));
+  public boolean isIdleFunction(Expression function, TypeSymbol in) {
+    return Syntax.partsOf(function).stream()
+        .map(part -> new TypedExpression(part, in))
+        .allMatch(proof()::isIdle);
   }
 
-  private boolean isIdle(MethodSymbol method, Set<MethodSymbol> seen) {
-    if (!seen.add(method)) {
-      return true;
-    } else if (method.declaration().body().isEmpty()) {
-      return areImplementationsIdle(method, seen);
+  private Proof proof() {
+    IdleLibraryCalls library = new IdleLibraryCalls(libraries, queries);
+    return new Proof(library, new PossibleTypes(library), new HashSet<>());
+  }
+
+  private static Stream<MethodSymbol> methodsNamed(String name, TypeSymbol type) {
+    return type.allMethods().filter(method -> method.declaration().name().equals(name));
+  }
+
+  /** One walk through some code and all that it calls. */
+  private record Proof(IdleLibraryCalls library, PossibleTypes types, Set<MethodSymbol> seen) {
+
+    boolean isIdle(MethodSymbol method) {
+      if (!seen.add(method)) {
+        return true;
+      } else if (method.declaration().body().isEmpty()) {
+        return areImplementationsIdle(method);
+      }
+      return !method.declaration().isUnreadable()
+          && method.partsOf(Expression.class).allMatch(this::isIdle);
     }
-    return method.find(Expression.class).allMatch(part -> isIdle(part, method.owner(), seen));
-  }
 
-  private boolean isIdle(Expression code, TypeSymbol in, Set<MethodSymbol> seen) {
-    if (code instanceof Expression.MethodReference reference) {
-      return reference.name().equals("new")
-          || callsIdleCode(new TypedExpression(code, in), reference.name(), seen);
+    boolean isIdle(TypedExpression code) {
+      if (code.expression() instanceof Expression.Creation made) {
+        return areConstructorsIdle(code.in().resolve(made.type())) && areArgumentsIdle(code);
+      }
+      String name = code.expression().methodName().orElse(null);
+      if (name == null || name.equals("getBean")) {
+        return true;
+      } else if (name.equals("new")) {
+        return types.receiversOf(code).all(this::areConstructorsIdle);
+      }
+      return areArgumentsIdle(code)
+          && (IdleLibraryCalls.isOfAnyObject(name)
+              || code.receiver().filter(this::isTaskInView).isPresent()
+              || types.receiversOf(code).all(type -> isIdleOn(type, code, name)));
     }
-    if (!(code instanceof Expression.Call call) || call.name().equals(GET_BEAN)) {
-      return true;
-    } else if (call.scope().filter(scope -> isBeanOfUnknownType(scope, in)).isPresent()
-        || call.arguments().stream().anyMatch(argument -> isFunctionInField(argument, in))) {
-      return false;
+
+    private boolean isIdleOn(JavaType type, TypedExpression call, String name) {
+      TypeSymbol own = type.symbol().orElse(null);
+      if (own == null || own.declaration().kind() == TypeDeclaration.Kind.ANNOTATION) {
+        return library.isIdle(type, name);
+      } else if (library.isQuery(type, name)) {
+        return true;
+      }
+      List<MethodSymbol> methods = call.calleesOn(own);
+      if (methods.isEmpty()) {
+        return (name.startsWith("get") && call.expression().arguments().isEmpty())
+            || library.isIdle(type, name);
+      }
+      boolean exact =
+          call.receiver().filter(it -> it.expression() instanceof Expression.Super).isPresent();
+      return methods.stream()
+          .allMatch(
+              method ->
+                  isIdle(method)
+                      && (exact
+                          || method.declaration().isGenerated()
+                          || own.runsOnly(method)
+                          || implementations(own, name).allMatch(this::isIdle)));
     }
-    return call.scope().filter(scope -> isFunctionInVariable(scope, in)).isPresent()
-        || callsIdleCode(new TypedExpression(code, in), call.name(), seen);
-  }
 
-  private boolean callsIdleCode(TypedExpression call, String name, Set<MethodSymbol> seen) {
-    return receiversOf(call).allMatch(type -> isIdle(type, call, name, seen));
-  }
-
-  private boolean isIdle(JavaType type, TypedExpression call, String name, Set<MethodSymbol> seen) {
-    if (queries.filter(tables -> QueryMethods.includes(type, name, tables)).isPresent()) {
-      return true;
-    } else if (type.symbol().isEmpty()) {
-      return LibraryName.ADVICE_CONTEXT_TYPE.matches(type.name())
-          || type.isVariable()
-          || Guess.GENERATING_CALL.matches(type.simpleName() + "." + name)
-          || (queries.isPresent() && SENDERS.contains(type.name()) && name.startsWith("send"))
-          || type.simpleName().endsWith("JoinPoint")
-          || (type.is("java.lang.reflect.Method") && !name.equals("invoke"))
-          || (libraries.contains(type.name()) && !Guess.FOLLOWED_CLIENT_TYPE.matches(type.name()));
+    private boolean areConstructorsIdle(JavaType type) {
+      return type.symbol().stream()
+          .flatMap(TypeSymbol::allMethods)
+          .filter(method -> method.declaration().isConstructor())
+          .allMatch(this::isIdle);
     }
-    TypeSymbol symbol = type.symbol().get();
-    if (symbol.declaration().kind() == TypeDeclaration.Kind.ANNOTATION) {
-      return true;
+
+    /**
+     * Returns whether classes implement an abstract method, and it is idle in each. An annotation
+     * on an interface says that a lambda or a framework may implement it too.
+     */
+    private boolean areImplementationsIdle(MethodSymbol declared) {
+      TypeSymbol owner = declared.owner();
+      List<MethodSymbol> bodies = implementations(owner, declared.declaration().name()).toList();
+      return !bodies.isEmpty()
+          && (!owner.isInterface() || owner.declaration().annotations().isEmpty())
+          && bodies.stream().allMatch(this::isIdle);
     }
-    List<MethodSymbol> methods = call.calleesOn(symbol);
-    return methods.isEmpty()
-        ? name.startsWith("get") || symbol.superTypeNames().stream().allMatch(libraries::contains)
-        : methods.stream().allMatch(method -> isIdle(method, seen));
-  }
 
-  /**
-   * Returns whether classes implement an abstract method, and it is idle in each. A lambda may
-   * implement an interface too.
-   */
-  private boolean areImplementationsIdle(MethodSymbol declared, Set<MethodSymbol> seen) {
-    TypeSymbol owner = declared.owner();
-    String name = declared.declaration().name();
-    List<MethodSymbol> bodies =
-        Stream.concat(
-                owner.project().subtypesOf(owner),
-                new AnonymousClasses(owner.project()).extending(owner))
-            .flatMap(type -> methodsNamed(name, type).stream())
-            .filter(method -> method.declaration().body().isPresent())
-            .toList();
-    return !bodies.isEmpty()
-        && owner.declaration().annotation("FunctionalInterface").isEmpty()
-        && bodies.stream().allMatch(method -> isIdle(method, seen));
-  }
-
-  /**
-   * Returns whether it is a function in a parameter or local variable, whose code is judged where
-   * it is written.
-   */
-  private static boolean isFunctionInVariable(Expression value, TypeSymbol in) {
-    TypedExpression typed = new TypedExpression(value, in);
-    return typed.local().isPresent()
-        && typed.likelyType().filter(type -> FUNCTIONS.contains(type.name())).isPresent();
-  }
-
-  private static boolean isFunctionInField(Expression value, TypeSymbol in) {
-    return value.variableName().isPresent()
-        && new TypedExpression(value, in)
-            .field()
-            .filter(field -> FUNCTIONS.contains(field.type().name()))
-            .isPresent();
-  }
-
-  /**
-   * Returns the types that a call may be made on; none for a later link of a library's chain, which
-   * is judged by its first.
-   */
-  private Stream<JavaType> receiversOf(TypedExpression call) {
-    TypeSymbol in = call.in();
-    if (CallStack.isOnSelf(call.expression())) {
-      // A static import leads out of the classes around the call.
-      return Stream.concat(in.enclosing(), call.callees().stream().map(MethodSymbol::owner))
-          .map(JavaType::of);
+    private static Stream<MethodSymbol> implementations(TypeSymbol owner, String name) {
+      return Stream.concat(
+              owner.project().subtypesOf(owner),
+              new AnonymousClasses(owner.project()).extending(owner))
+          .flatMap(type -> methodsNamed(name, type))
+          .filter(method -> method.declaration().body().isPresent());
     }
-    return call
-        .receiver()
-        .flatMap(
-            receiver ->
-                receiver
-                    .likelyType()
-                    .or(() -> classAskedBy(receiver.expression(), in))
-                    .or(() -> viewGivenBy(receiver.expression(), in)))
-        .stream();
-  }
 
-  /**
-   * Returns whether the receiver is a {@code getBean} without a class, and so may be any client.
-   */
-  private static boolean isBeanOfUnknownType(Expression receiver, TypeSymbol in) {
-    return receiver instanceof Expression.Call call
-        && call.name().equals(GET_BEAN)
-        && classAskedBy(call, in).isEmpty();
-  }
+    /**
+     * Returns whether each argument is data, or a function that is idle. One of unknown type counts
+     * as data, unless the method is known to take a function.
+     */
+    private boolean areArgumentsIdle(TypedExpression call) {
+      boolean runs =
+          call.expression()
+              .methodName()
+              .filter(name -> RUNNING.stream().anyMatch(trait -> trait.has(name)))
+              .isPresent();
+      return call.arguments()
+          .filter(argument -> !argument.expression().isFunction() && !isInView(argument))
+          .map(types::of)
+          .allMatch(
+              given ->
+                  runs ? given.all(this::isIdleIfRun) : !given.any(type -> !isIdleIfRun(type)));
+    }
 
-  /** Returns the class that a call such as {@code unwrap(Session.class)} asks for. */
-  private static Optional<JavaType> classAskedBy(Expression receiver, TypeSymbol in) {
-    return receiver.arguments().stream()
-        .flatMap(
-            argument ->
-                argument instanceof Expression.ClassLiteral asked
-                    ? Stream.of(in.resolve(asked.type()))
-                    : Stream.empty())
-        .findFirst();
-  }
+    private boolean isIdleIfRun(JavaType type) {
+      TypeSymbol own = type.symbol().orElse(null);
+      if (own == null) {
+        return !isFunction(type.name());
+      }
+      return own.superTypeNames().stream().noneMatch(Proof::isFunction)
+          || (own.isConcreteClass()
+              && own.allMethods().filter(Proof::isInstanceMethod).allMatch(this::isIdle));
+    }
 
-  /** Returns the type of a view of a store, such as that of {@code redis.opsForValue()}. */
-  private Optional<JavaType> viewGivenBy(Expression receiver, TypeSymbol in) {
-    return receiver instanceof Expression.Call call && queries.isPresent()
-        ? call.scope()
-            .flatMap(client -> new TypedExpression(client, in).likelyType())
-            .flatMap(client -> QueryMethods.viewOf(client, call.name(), queries.get()))
-        : Optional.empty();
-  }
+    private static boolean isInstanceMethod(MethodSymbol method) {
+      Method declared = method.declaration();
+      return !declared.isConstructor() && !declared.isStatic();
+    }
 
-  private static List<MethodSymbol> methodsNamed(String name, TypeSymbol type) {
-    return type.allMethods().filter(method -> method.declaration().name().equals(name)).toList();
+    private static boolean isFunction(String type) {
+      return type.startsWith("java.util.function.")
+          || type.equals("java.lang.Runnable")
+          || type.equals("java.util.concurrent.Callable");
+    }
+
+    private boolean isTaskInView(TypedExpression value) {
+      return isInView(value) && types.of(value).all(type -> TASKS.contains(type.name()));
+    }
+
+    /**
+     * Returns whether a variable gets its value from a caller or from a function that is written
+     * there. That code is judged where it is written.
+     */
+    private static boolean isInView(TypedExpression value) {
+      LocalSymbol local = value.local().orElse(null);
+      return local != null
+          && local.assignments().isNone()
+          && (local.parameterOf().isPresent()
+              || local.declaration().initialiser().filter(Expression::isFunction).isPresent());
+    }
   }
 }

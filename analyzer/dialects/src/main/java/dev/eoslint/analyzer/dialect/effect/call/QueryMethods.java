@@ -44,6 +44,17 @@ final class QueryMethods {
   }
 
   /**
+   * Returns whether it is such a method, and its result is no client. A client's inert method, such
+   * as {@code getDelegate}, may return another.
+   */
+  static boolean returnsData(JavaType type, String name, Catalogue catalogue) {
+    return includes(type, name, catalogue)
+        && (rowsOf(type, name, catalogue).allMatch(CallRule::onlyReads)
+            || catalogue.rulesOf(type.name()).stream()
+                .allMatch(own -> own.rules().stream().allMatch(CallRule::isInert)));
+  }
+
+  /**
    * Returns the view of a store that a method hands out, whose calls are then judged themselves.
    */
   static Optional<JavaType> viewOf(JavaType client, String name, Catalogue catalogue) {
