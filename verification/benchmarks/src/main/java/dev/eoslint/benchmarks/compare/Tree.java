@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  *
  * @param name what the output calls it
  */
-record Tree(String name, Checkout checkout, boolean isCase) {
+public record Tree(String name, Checkout checkout, boolean isCase) {
 
   static final String EXPECT = "EXPECT";
 
@@ -47,7 +47,7 @@ record Tree(String name, Checkout checkout, boolean isCase) {
    * Returns it as a repository of its own, copied to {@code scratch} unless it is one. Otherwise a
    * project around it could become the root of the run.
    */
-  Checkout isolated(Path scratch) throws IOException {
+  public Checkout isolated(Path scratch) throws IOException {
     Path root = checkout.root();
     if (Files.exists(root.resolve(".git"))) {
       return checkout;

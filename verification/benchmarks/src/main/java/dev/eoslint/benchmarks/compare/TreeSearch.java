@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Finds the cases and repositories in folders. */
-final class TreeSearch {
+public final class TreeSearch {
   private static final List<String> PROJECT_FILES =
       List.of(
           ".git",
@@ -31,7 +31,7 @@ final class TreeSearch {
    *
    * @throws IOException when one is missing or holds no tree
    */
-  TreeSearch(List<Path> folders) throws IOException {
+  public TreeSearch(List<Path> folders) throws IOException {
     boolean namesDiffer =
         folders.stream().map(folder -> new Checkout(folder).name()).distinct().count()
             == folders.size();
@@ -49,7 +49,8 @@ final class TreeSearch {
     }
   }
 
-  List<Tree> trees() {
+  /** Returns what it has found. */
+  public List<Tree> trees() {
     return List.copyOf(found.values());
   }
 
