@@ -215,17 +215,17 @@ record CallItems(MainFindings findings, Objections objections) {
   /** Returns a sentence on a guard that is seen but not proven, with the place of that guard. */
   private static String doubtOf(IdempotencyEvidence guard, Effect effect) {
     Site place = guard.site();
-    String where =
-        place.equals(effect.site())
-            ? ""
-            : " (%s:%s)"
-                .formatted(
-                    place.file().substring(place.file().lastIndexOf('/') + 1), place.startLine());
+    String where = place.equals(effect.site()) ? "" : " (%s)".formatted(briefly(place));
     return guard.kind() == IdempotencyEvidence.Kind.KEY
         ? "'%s' has %s%s, which is not seen to be an idempotency key from the record."
             .formatted(effect.call(), guard.description(), where)
         : "'%s' has a guard that is not seen to stop every retry: %s%s."
             .formatted(effect.call(), guard.description(), where);
+  }
+
+  /** Returns the name of a place's file, and its line. */
+  static String briefly(Site place) {
+    return place.file().substring(place.file().lastIndexOf('/') + 1) + ":" + place.startLine();
   }
 
   /** Returns the place of an effect, or of the call that leads to it in a library. */

@@ -11,6 +11,7 @@ import dev.eoslint.analyzer.model.PassGrounds;
 import dev.eoslint.analyzer.model.SenderEffect;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.SwitchedOffCall;
+import dev.eoslint.analyzer.rule.Finding;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -97,23 +98,21 @@ final class EffectItems {
             .filter(each -> each.transactions().contains(begin))
             .min(Comparator.comparing(EntityChange::repeatable));
     if (!effects.isEmpty()) {
-      List<CheckedItem> items =
-          effects.stream()
-              .flatMap(
-                  effect ->
-                      calls
-                          .of(effect)
-                          .map(item -> findings.unlessWorkIsSkipped(item, checksOf(effect))))
-              .toList();
+      List<CheckedItem> items = effects.stream().flatMap(this::itemsOf).toList();
       // A guard of the other effects, or the doubt about a save, covers dirty checking too.
       boolean covered =
           items.isEmpty()
               || items.stream()
                   .anyMatch(
                       item -> !item.grounds().equals(Optional.of(PassGrounds.OfCall.SAME_STATE)));
-      return Stream.concat(
-          items.stream(),
-          change.filter(each -> !covered && !each.repeatable()).map(CallItems::ofChange).stream());
+      return Stream.of(
+              items.stream(),
+              effects.stream().flatMap(this::ofJudgedElsewhere),
+              change
+                  .filter(each -> !covered && !each.repeatable())
+                  .map(CallItems::ofChange)
+                  .stream())
+          .flatMap(Function.identity());
     } else if (change.isPresent()) {
       return Stream.of(findings.unlessWorkIsSkipped(CallItems.ofChange(change.get()), List.of()));
     }
@@ -125,6 +124,30 @@ final class EffectItems {
                 begin,
                 PassGrounds.OfCall.NO_EFFECT,
                 "This transaction changes no other system than Kafka."));
+  }
+
+  private Stream<CheckedItem> itemsOf(Effect effect) {
+    return calls.of(effect).map(item -> findings.unlessWorkIsSkipped(item, checksOf(effect)));
+  }
+
+  /**
+   * Returns an item that points from an effect to the finding that has its outcome, if that is at
+   * another place. Without it, the effect would look overlooked.
+   */
+  private Stream<CheckedItem> ofJudgedElsewhere(Effect effect) {
+    Site own = CallItems.inOwnCode(effect);
+    return itemsOf(effect)
+        .map(CheckedItem::site)
+        .findFirst()
+        .or(() -> findings.about(MainCheck.EFFECTS, own).map(Finding::site))
+        .filter(place -> !place.equals(own))
+        .map(
+            place ->
+                Items.EFFECTS.notApplicable(
+                    own,
+                    "'%s' shares the outcome at %s."
+                        .formatted(effect.call(), CallItems.briefly(place))))
+        .stream();
   }
 
   private static List<Site> checksOf(Effect effect) {

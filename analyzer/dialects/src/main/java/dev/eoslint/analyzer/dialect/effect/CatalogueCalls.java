@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.effect;
 
 import dev.eoslint.analyzer.dialect.effect.call.CallObjects;
+import dev.eoslint.analyzer.dialect.effect.call.Draft;
 import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
 import dev.eoslint.analyzer.dialect.effect.catalogue.CallRule;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
@@ -94,12 +95,25 @@ final class CatalogueCalls implements LibrarySemantics {
     Receiver receiver = rules.get().receiver();
     AbstractValue result =
         new CatalogueCall(invocation, receiver, reporter, interceptors).execute(rule.get());
+    invocation
+        .state()
+        .object(result, LibraryObject.class)
+        .filter(object -> isLazy(object.type()))
+        .filter(publisher -> publisher.creation().equals(Optional.of(invocation.site())))
+        .ifPresent(publisher -> reporter.awaitsSubscriber(Draft.of(publisher), invocation));
     unsent =
         rule.get().steps().stream()
             .filter(step -> step.kind() == RowStep.Kind.SENDS_IF_DROPPED)
             .findFirst()
             .map(step -> new Unsent(invocation, receiver, step));
     return Optional.of(result);
+  }
+
+  private boolean isLazy(JavaType type) {
+    return catalogue
+        .rulesOf(type.name())
+        .filter(rules -> rules.receiver() == Receiver.LAZY)
+        .isPresent();
   }
 
   /** Tells overloads of one length apart, and options that change what a call does. */

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Records the calls in transactions that were not followed, so that each gets an outcome. */
 public final class UnreadCalls {
@@ -118,8 +119,10 @@ public final class UnreadCalls {
                     .anyMatch(claim -> claim.fact() == Claim.Commit.IN_TRANSACTION))
         .forEach(
             flow ->
-                flow.unseenWork().gaps().stream()
-                    .flatMap(gap -> callOf(gap).stream())
+                Stream.concat(
+                        flow.unseenWork().gaps().stream().flatMap(gap -> callOf(gap).stream()),
+                        flow.grounds().gaps().stream()
+                            .flatMap(gap -> Stream.ofNullable(outside.get(gap.site()))))
                     .forEach(call -> facts.see(call.in(List.of(flow.entry())))));
     for (InDatabase each : waiting) {
       List<Site> begins = facts.synchronizedTransactions().beginsAmong(each.boundaries());

@@ -4,10 +4,12 @@ import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.ScopeFact;
 import dev.eoslint.analyzer.facts.SynchronizedTransactions;
+import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.UnreadCall;
 import dev.eoslint.analyzer.pipeline.program.FlowCode;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -80,9 +82,19 @@ public record AttachedWork(FlowCode code, FactCollector facts) {
                 .synchronizedTransactions()
                 .beginsAmong(SynchronizedTransactions.boundariesAround(event.frame()))
                 .stream(),
-            code.beginBefore(event).map(Event::site).stream())
+            code.beginBefore(event).map(Event::site).stream(),
+            listenerThatRepeats(event).stream())
         .flatMap(Function.identity())
         .distinct()
         .toList();
+  }
+
+  /** Returns the transactional listener of an event in a task, which each retry starts again. */
+  private Optional<Site> listenerThatRepeats(Event event) {
+    boolean repeats =
+        event.frame().detachments() > 0
+            && code.flow().origin().kind() == Flow.Kind.LISTENER
+            && code.isTransactional();
+    return repeats ? Optional.of(code.flow().entry()) : Optional.empty();
   }
 }

@@ -21,6 +21,7 @@ import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.FailureDomain;
 import dev.eoslint.analyzer.model.SenderEffect;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.UnreadCall;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -48,6 +50,28 @@ public final class EffectPlacement {
   /** Returns whether the running code has got a record. */
   boolean consumes() {
     return facts.trace().consumes();
+  }
+
+  /** Returns the begins of the transactions around a call, or of those before its task. */
+  List<Site> transactionsThatRepeat(Invocation call) {
+    List<Site> around = KafkaTransactions.beginsAround(call.state(), call.frame());
+    return !around.isEmpty() || call.frame().detachments() == 0
+        ? around
+        : facts.trace().events().stream()
+            .flatMap(event -> event.frame().scopes(ScopeFact.class))
+            .map(ScopeFact::begin)
+            .distinct()
+            .toList();
+  }
+
+  /** Records a call as not followed unless, once all code has run, it has been. */
+  void leavesUnreadUnless(BooleanSupplier followed, UnreadCall call) {
+    pending.add(
+        () -> {
+          if (!followed.getAsBoolean()) {
+            facts.see(call);
+          }
+        });
   }
 
   /** Says that an effect happens, before all evidence on it is known. */

@@ -6,14 +6,18 @@ import dev.eoslint.analyzer.dialect.effect.guard.DeclaredInboxes;
 import dev.eoslint.analyzer.dialect.effect.guard.GuardLedger;
 import dev.eoslint.analyzer.dialect.effect.guard.StoreLog;
 import dev.eoslint.analyzer.dialect.effect.guard.Write;
+import dev.eoslint.analyzer.dialect.effect.http.HttpRequests;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Assurances;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
 import dev.eoslint.analyzer.dialect.effect.idempotency.KafkaTransactions;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteJudge;
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteOperation;
 import dev.eoslint.analyzer.dialect.effect.origin.CallerValues;
+import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.CallObserver;
 import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.DatabaseCommit;
 import dev.eoslint.analyzer.model.Effect;
@@ -23,6 +27,7 @@ import dev.eoslint.analyzer.model.FailureDomain;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.PassGrounds;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.UnreadCall;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.HashSet;
 import java.util.List;
@@ -40,6 +45,10 @@ public final class EffectReporter implements CallObserver {
   private final Set<Site> reported = new HashSet<>();
   private final Set<Site> settled = new HashSet<>();
   private final Set<Site> committed = new HashSet<>();
+
+  /** Where the publishers were created whose effects a later call has taken over. */
+  private final Set<Site> subscribed = new HashSet<>();
+
   private final GuardLedger ledger = new GuardLedger();
 
   public EffectReporter(EffectPlacement placement, Catalogue catalogue) {
@@ -53,6 +62,7 @@ public final class EffectReporter implements CallObserver {
    * @param call class and method, for messages
    */
   public void happens(EffectKind kind, String call, WriteDescription write, Invocation invocation) {
+    takeOverReceiver(invocation);
     Supplier<Effect> verdict = verdict(kind, call, write, invocation);
     Effect effect = verdict.get();
     boolean writes = effect.repetition() != Effect.Repetition.READS_ONLY;
@@ -61,6 +71,44 @@ public final class EffectReporter implements CallObserver {
     }
     placement.happens(effect, invocation);
     placement.place(() -> Optional.of(verdict.get()), invocation);
+  }
+
+  /**
+   * Says that {@code invocation} returns a publisher, which runs {@code draft} for each subscriber.
+   * A write without one in view is not checked, since code that was not followed may subscribe.
+   */
+  public void awaitsSubscriber(Draft draft, Invocation invocation) {
+    Site site = invocation.site();
+    takeOverReceiver(invocation);
+    List<Site> begins = placement.transactionsThatRepeat(invocation);
+    if (begins.isEmpty()
+        || site.library().isPresent()
+        || Syntax.isDropped(site, invocation.frame())) {
+      return;
+    }
+    draft
+        .deferred()
+        .map(Draft.Deferred::write)
+        .or(() -> draft.verb().map(verb -> HttpRequests.describe(draft, invocation)))
+        .filter(write -> write.operation() != WriteOperation.READ)
+        .ifPresent(
+            write ->
+                placement.leavesUnreadUnless(
+                    () -> subscribed.contains(site),
+                    new UnreadCall(
+                        site,
+                        "'%s' may run in a transaction, but the code that subscribes to it was not followed."
+                            .formatted(draft.call().orElseGet(() -> callOf(invocation))),
+                        "Check that it is safe to repeat, and suppress 'not-checked' there.",
+                        /* inProcess= */ false,
+                        begins)));
+  }
+
+  /** Notes that a call now stands for the effect of the publisher that it is made on. */
+  private void takeOverReceiver(Invocation invocation) {
+    invocation.receiver().stream()
+        .flatMap(publisher -> invocation.state().objects(publisher, LibraryObject.class).stream())
+        .forEach(publisher -> publisher.creation().ifPresent(subscribed::add));
   }
 
   /** Reports an effect unless, once all code has run, another call has reported it. */
