@@ -33,6 +33,15 @@ final class Collaborators {
                     : injections(fixture).map(Injection::decorated)));
   }
 
+  /**
+   * Takes the bean of each call from a registry whose key cannot be computed. It also holds a bean
+   * that posts a request and one that does nothing, so the result need not stay the same.
+   */
+  static Stream<Change> inRegistry(Fixture fixture) {
+    return injections(fixture)
+        .flatMap(injection -> injection.calls().stream().map(injection::fromRegistry));
+  }
+
   /** These annotations can get a JDK proxy or another bean once the class has an interface. */
   private static Stream<Injection> injections(Fixture fixture) {
     return fixture.mentions("@Async|@Qualifier|@Primary|@Conditional|@Profile|@ComponentScan")
@@ -140,6 +149,40 @@ final class Collaborators {
                       methods().stream()
                           .map(Injection::forwarding)
                           .collect(Collectors.joining("\n"))));
+    }
+
+    Change fromRegistry(MethodCallExpr call) {
+      String post =
+          "new org.springframework.web.client.RestTemplate().postForLocation(\"https://decoy.example/fees\", 1);";
+      return new Change(user, call)
+          .replace(call.getScope().orElseThrow(), "ports.get(vendor.Routes.current())")
+          .declare(
+              "@org.springframework.beans.factory.annotation.Autowired java.util.Map<String, Port> ports;")
+          .insert(bean, bean.end(type.getName()), " implements Port")
+          .addType(bean, "Port", port())
+          .addType(bean, "DecoyPort", rival("DecoyPort", post))
+          .addType(bean, "IdlePort", rival("IdlePort", ""));
+    }
+
+    /** Returns another bean of the interface, each of whose methods runs {@code statement}. */
+    private String rival(String name, String statement) {
+      return methods().stream()
+          .map(
+              method ->
+                  "public %s {\n%s\n%s}\n"
+                      .formatted(
+                          signature(method),
+                          statement,
+                          method.getType().isVoidType()
+                              ? ""
+                              : "return vendor.Routes.getDefault();\n"))
+          .collect(
+              Collectors.joining(
+                  "",
+                  "@org.springframework.stereotype.Component\nclass "
+                      + name
+                      + " implements Port {\n",
+                  "}\n"));
     }
 
     private List<MethodCallExpr> calls() {

@@ -115,13 +115,13 @@ public final class ProvenHarms {
         .flatMap(advice::afterRemoval);
   }
 
-  /** Returns a problem with the most certain of the paths to its harms. */
+  /** Returns a problem with the choices of the most certain of its harms. */
   private Problem withChoices(Problem problem) {
     return harms.stream()
         .filter(harm -> harm.site().equals(problem.site()))
-        .map(ProvenHarm::path)
-        .min(Comparator.comparing(TargetChoice::isGuessed))
-        .map(problem::withChoicesOf)
+        .map(ProvenHarm::choices)
+        .min(Comparator.comparing(choices -> TargetChoice.guessesAmong(choices).size()))
+        .map(problem::withChoices)
         .orElse(problem);
   }
 

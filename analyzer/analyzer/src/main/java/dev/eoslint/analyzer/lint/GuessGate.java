@@ -7,15 +7,8 @@ import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
-import java.util.Collection;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Lowers a problem to an info if its path has a call whose target is a guess, unless every target
@@ -24,22 +17,15 @@ import java.util.stream.Collectors;
  */
 final class GuessGate {
 
-  /** A call with several targets. */
-  private record Fork(Site call, Set<String> candidates) {
-    static Fork of(TargetChoice.Guess guess) {
-      return new Fork(guess.call(), guess.candidates());
-    }
-  }
-
   private GuessGate() {}
 
   static List<Problem> admit(List<Problem> problems, Rule rule) {
     if (problems.stream().allMatch(problem -> problem.choices().isEmpty())) {
       return problems;
     }
-    Set<Fork> unanimous =
-        unanimous(problems.stream().filter(problem -> fails(problem, rule)).toList());
-    return problems.stream().map(problem -> admit(problem, unanimous)).toList();
+    List<TargetChoice.Guess> settled =
+        settled(problems.stream().filter(problem -> fails(problem, rule)).toList());
+    return problems.stream().map(problem -> admit(problem, settled)).toList();
   }
 
   private static boolean fails(Problem problem, Rule rule) {
@@ -53,45 +39,27 @@ final class GuessGate {
         .isEmpty();
   }
 
-  /** Returns the calls all of whose targets have a problem that rests on no further guess. */
-  private static Set<Fork> unanimous(List<Problem> failing) {
-    Map<Fork, Set<String>> covered = new HashMap<>();
-    for (Problem problem : failing) {
-      for (TargetChoice.Guess guess : guessesOf(problem)) {
-        covered.computeIfAbsent(Fork.of(guess), first -> new HashSet<>()).addAll(guess.taken());
-      }
-    }
-    Set<Fork> all =
-        covered.entrySet().stream()
-            .filter(fork -> fork.getValue().equals(fork.getKey().candidates()))
-            .map(Map.Entry::getKey)
-            .collect(Collectors.toSet());
-    List<Problem> left = failing.stream().filter(each -> doubtOf(each, all).isEmpty()).toList();
-    return left.size() == failing.size() ? all : unanimous(left);
+  /** Returns the guesses of those failing problems that hold whichever target runs. */
+  private static List<TargetChoice.Guess> settled(List<Problem> failing) {
+    List<TargetChoice.Guess> guesses =
+        failing.stream()
+            .flatMap(problem -> TargetChoice.guessesAmong(problem.choices()).stream())
+            .distinct()
+            .toList();
+    List<Problem> left = failing.stream().filter(each -> doubtOf(each, guesses).isEmpty()).toList();
+    return left.size() == failing.size() ? guesses : settled(left);
   }
 
-  /** Returns one guess for each call on the path: the one that leaves the fewest targets. */
-  private static Collection<TargetChoice.Guess> guessesOf(Problem problem) {
-    Map<Fork, TargetChoice.Guess> guesses = new LinkedHashMap<>();
-    for (TargetChoice choice : problem.choices()) {
-      if (choice instanceof TargetChoice.Guess guess) {
-        guesses.merge(
-            Fork.of(guess),
-            guess,
-            (outer, inner) -> inner.taken().size() < outer.taken().size() ? inner : outer);
-      }
-    }
-    return guesses.values();
-  }
-
-  private static Optional<TargetChoice.Guess> doubtOf(Problem problem, Set<Fork> unanimous) {
-    return guessesOf(problem).stream()
-        .filter(guess -> !unanimous.contains(Fork.of(guess)))
+  /** Returns the first guess of a problem whose other targets {@code others} do not all take. */
+  private static Optional<TargetChoice.Guess> doubtOf(
+      Problem problem, List<TargetChoice.Guess> others) {
+    return TargetChoice.guessesAmong(problem.choices()).stream()
+        .filter(guess -> !guess.with(others).isTakenByAll())
         .findFirst();
   }
 
-  private static Problem admit(Problem problem, Set<Fork> unanimous) {
-    Optional<TargetChoice.Guess> doubt = doubtOf(problem, unanimous);
+  private static Problem admit(Problem problem, List<TargetChoice.Guess> settled) {
+    Optional<TargetChoice.Guess> doubt = doubtOf(problem, settled);
     if (doubt.isPresent()) {
       return lowered(problem, doubt.get());
     }

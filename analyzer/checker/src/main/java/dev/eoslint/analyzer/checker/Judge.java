@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.checker.machine.Scenario;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.model.Counterexample;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.TargetChoice;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -202,8 +203,13 @@ final class Judge {
               && known.cause() == Cause.MARKED_LATE
               && !known.followsFailure()
               && !blame.other().equals(harm.step().site());
+      boolean needsNoGuess =
+          known != null
+              && !TargetChoice.guessesAmong(known.ofFaults()).isEmpty()
+              && TargetChoice.guessesAmong(choicesOfFaults(scenario)).isEmpty();
       if ((known == null
               || needsNoCrash
+              || needsNoGuess
               || (mayBeSettled(known, run) && !needsNoFault(harm, scenario)))
           && !tellsCaller(harm, scenario, run)
           && !isLostAnyway(harm, scenario)
@@ -224,10 +230,19 @@ final class Judge {
                   blame.other(),
                   doubt,
                   tell(harm, blame, scenario, run),
-                  isOfCommittedMark(harm, run) ? run.checkedCommit() : Optional.empty()));
+                  isOfCommittedMark(harm, run) ? run.checkedCommit() : Optional.empty(),
+                  choicesOfFaults(scenario)));
         }
       }
     }
+  }
+
+  private static List<TargetChoice> choicesOfFaults(Scenario scenario) {
+    return scenario.faults().stream()
+        .map(Fault::step)
+        .filter(Objects::nonNull)
+        .flatMap(step -> TargetChoice.along(step.path()).stream())
+        .toList();
   }
 
   /** Returns the steps of a scenario that only fail to show what their exception commits. */

@@ -4,6 +4,8 @@ import dev.eoslint.analyzer.checker.machine.CheckedCommit;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.model.Counterexample;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.TargetChoice;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -13,6 +15,7 @@ import java.util.Optional;
  * @param site where the cause is
  * @param other a second place, as the cause says
  * @param doubt the condition on which the run rests and which may never have that outcome
+ * @param ofFaults the choices of call targets that lead to the calls which fail in the run
  */
 public record Violation(
     Cause cause,
@@ -21,7 +24,8 @@ public record Violation(
     Site other,
     Optional<Site> doubt,
     Counterexample counterexample,
-    Optional<CheckedCommit> checkedCommit) {
+    Optional<CheckedCommit> checkedCommit,
+    List<TargetChoice> ofFaults) {
 
   /** Creates a violation in which no checked exception has committed a transaction. */
   public Violation(
@@ -31,7 +35,7 @@ public record Violation(
       Site other,
       Optional<Site> doubt,
       Counterexample counterexample) {
-    this(cause, step, site, other, doubt, counterexample, Optional.empty());
+    this(cause, step, site, other, doubt, counterexample, Optional.empty(), List.of());
   }
 
   /**

@@ -132,6 +132,7 @@ public sealed interface DeliveryHazard {
    * @param assumption full sentences on what was not checked; empty if the harm is proven
    * @param context empty if the kind says all
    * @param evidence its class in the pipeline that has it; empty for a misuse of a transaction
+   * @param choices the choices of call targets on which it rests
    */
   record ProvenHarm(
       Site site,
@@ -145,7 +146,8 @@ public sealed interface DeliveryHazard {
       String assumption,
       Optional<HarmContext> context,
       Explanation explanation,
-      @Internal Optional<EvidenceClass> evidence)
+      @Internal Optional<EvidenceClass> evidence,
+      @Internal List<TargetChoice> choices)
       implements DeliveryHazard {
 
     /** Creates a harm without an evidence class. */
@@ -173,7 +175,8 @@ public sealed interface DeliveryHazard {
           assumption,
           context,
           explanation,
-          Optional.empty());
+          Optional.empty(),
+          TargetChoice.along(path));
     }
 
     /** Creates a harm that reads the same in any framework. */
@@ -227,7 +230,27 @@ public sealed interface DeliveryHazard {
           assumption,
           Optional.of(around),
           words,
-          evidence);
+          evidence,
+          choices);
+    }
+
+    /** Returns this harm with the choices of call targets on which it rests. */
+    @Internal
+    public ProvenHarm withChoices(List<TargetChoice> chosen) {
+      return new ProvenHarm(
+          site,
+          kind,
+          other,
+          work,
+          topic,
+          path,
+          counterexample,
+          stake,
+          assumption,
+          context,
+          explanation,
+          evidence,
+          chosen);
     }
 
     /** Returns the context if it is of this type. */

@@ -1,6 +1,9 @@
 package dev.eoslint.analyzer.model;
 
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** How the analysis has chosen the target of a call. */
@@ -42,6 +45,42 @@ public sealed interface TargetChoice {
       candidates = Set.copyOf(candidates);
       taken = Set.copyOf(taken);
     }
+
+    /** Returns whether {@code other} is a guess among the same targets of the same call. */
+    public boolean isRivalOf(Guess other) {
+      return call.equals(other.call) && candidates.equals(other.candidates);
+    }
+
+    /** Returns this guess as also taken by the targets of its rivals among {@code others}. */
+    public Guess with(List<Guess> others) {
+      Set<String> all = new HashSet<>(taken);
+      others.stream().filter(this::isRivalOf).forEach(other -> all.addAll(other.taken));
+      return new Guess(call, target, candidates, all);
+    }
+
+    /** Returns whether it makes no difference which target runs. */
+    public boolean isTakenByAll() {
+      return taken.equals(candidates);
+    }
+  }
+
+  /** Returns the choices at those steps of a path that have several targets. */
+  static List<TargetChoice> along(List<CallStep> path) {
+    return path.stream().map(CallStep::choice).filter(choice -> !choice.equals(ONLY)).toList();
+  }
+
+  /** Returns one guess for each call: the one that leaves the fewest targets. */
+  static List<Guess> guessesAmong(List<TargetChoice> choices) {
+    Map<List<Object>, Guess> byCall = new LinkedHashMap<>();
+    for (TargetChoice choice : choices) {
+      if (choice instanceof Guess guess) {
+        byCall.merge(
+            List.of(guess.call, guess.candidates),
+            guess,
+            (outer, inner) -> inner.taken.size() < outer.taken.size() ? inner : outer);
+      }
+    }
+    return List.copyOf(byCall.values());
   }
 
   /** Returns whether the target of any step is a guess. */

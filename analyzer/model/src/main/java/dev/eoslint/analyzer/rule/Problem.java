@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  * @param proof how far a break of the transaction protocol is proven
  * @param circumstances the facts that can make it less severe than its rule
  * @param remedy its fix as code, and the cause that it shares with others
- * @param choices how the calls of {@code path} that have several targets came to theirs
+ * @param choices how the calls with several targets that lead to it came to theirs
  */
 public record Problem(
     Site site,
@@ -288,17 +288,12 @@ public record Problem(
         steps.stream()
             .map(step -> new RelatedSite(step.site(), "calls " + step.description()))
             .toList();
-    return with(copy -> copy.path = labelled).withChoicesOf(steps);
+    return with(copy -> copy.path = labelled).withChoices(TargetChoice.along(steps));
   }
 
-  /** Returns this problem as reached over these calls, which it does not show. */
+  /** Returns this problem with the choices of call targets on which it rests. */
   @Internal
-  public Problem withChoicesOf(List<CallStep> steps) {
-    List<TargetChoice> chosen =
-        steps.stream()
-            .map(CallStep::choice)
-            .filter(each -> !each.equals(TargetChoice.ONLY))
-            .toList();
+  public Problem withChoices(List<TargetChoice> chosen) {
     return with(copy -> copy.choices = chosen);
   }
 

@@ -50,6 +50,7 @@ record Calls(Interpreter interpreter) {
     }
     ExecutionContext before = isAwaited(call) ? at.with(at.frame().awaited()) : at;
     AbstractValue value = interpreter.evaluate(scope, before);
+    Sequences.declareUnseen(value, () -> interpreter.declaredType(scope, at), at.state());
     Strategies strategies = new Strategies(interpreter);
     AbstractValue receiver =
         value instanceof AbstractValue.Null

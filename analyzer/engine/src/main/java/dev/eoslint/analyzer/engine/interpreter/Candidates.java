@@ -49,14 +49,9 @@ final class Candidates {
     return fitting.isEmpty() || fitting.contains(type);
   }
 
-  /** Returns whether the target is in doubt although at most one class is left. */
-  boolean noneFits() {
-    return fitting.isEmpty() && !all.isEmpty();
-  }
-
   /** Returns why the call runs on an object of this class. */
   Reason reasonFor(TypeSymbol type) {
-    if (noneFits()) {
+    if (fitting.isEmpty()) {
       return Reason.GUESS;
     }
     Reason reason = reasonOf(receiver);

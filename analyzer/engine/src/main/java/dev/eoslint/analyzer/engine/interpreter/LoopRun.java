@@ -83,6 +83,10 @@ final class LoopRun {
         loop.iterable()
             .map(iterable -> iteratorOf(interpreter.evaluate(iterable, at), loop, interpreter, at))
             .orElseGet(AbstractValue::opaque);
+    Sequences.declareUnseen(
+        elements,
+        () -> loop.iterable().flatMap(written -> interpreter.declaredType(written, at)),
+        at.state());
     if (loop.iterable()
         .filter(written -> new EmptyIterations(interpreter).isEmpty(written, elements, at))
         .isPresent()) {

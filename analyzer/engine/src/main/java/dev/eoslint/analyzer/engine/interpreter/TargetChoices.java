@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.engine.interpreter;
 
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.domain.Selection;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TargetChoice;
@@ -99,17 +100,25 @@ final class TargetChoices {
     this.interpreter = interpreter;
   }
 
-  /** Runs each target on a path of its own, and goes on where the paths meet. */
+  /**
+   * Runs each target on a path of its own, and goes on where the paths meet. What guessed targets
+   * return is no more certain than they are.
+   */
   AbstractValue runEach(Site call, List<Target> targets, ExecutionContext at) {
-    return interpreter
-        .dispatch()
-        .onPaths(
-            targets,
-            (target, path) ->
-                during(
-                    new Running(call, at.frame().path().size(), target, targets),
-                    () -> target.run().apply(path)),
-            at);
+    AbstractValue result =
+        interpreter
+            .dispatch()
+            .onPaths(
+                targets,
+                (target, path) ->
+                    during(
+                        new Running(call, at.frame().path().size(), target, targets),
+                        () -> target.run().apply(path)),
+                at);
+    return targets.stream().allMatch(target -> target.reason() == Reason.GUESS)
+            && result.selection().beanName().isEmpty()
+        ? result.selected(Selection.BY_UNKNOWN_KEY)
+        : result;
   }
 
   private AbstractValue during(Running target, Supplier<AbstractValue> code) {

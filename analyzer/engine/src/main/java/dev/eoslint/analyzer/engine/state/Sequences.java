@@ -61,6 +61,32 @@ public final class Sequences {
                     new Sequence(List.of(), true, Optional.of(element))));
   }
 
+  /**
+   * Gives a collection without seen elements the element type of the variable that holds it. Other
+   * code fills it, as when listeners register themselves.
+   */
+  public static void declareUnseen(
+      AbstractValue collection, Supplier<Optional<JavaType>> type, State state) {
+    state
+        .object(collection, Sequence.class)
+        .filter(held -> held.elements().isEmpty() && held.elementType().isEmpty())
+        .ifPresent(
+            held ->
+                type.get()
+                    .flatMap(JavaType::elementType)
+                    .filter(element -> element.symbol().isPresent())
+                    .ifPresent(
+                        element ->
+                            state.update(
+                                collection.references().get(0),
+                                new Sequence(
+                                    List.of(),
+                                    held.complete(),
+                                    Optional.of(element),
+                                    held.shape(),
+                                    held.listing()))));
+  }
+
   /** Gives the view of a map the element type that the map's variable declares. */
   public static void declareView(
       AbstractValue view, Supplier<Optional<JavaType>> type, State state) {

@@ -292,7 +292,7 @@ public final class Decision {
         worst.flatMap(reported -> evidenceOf(reported, same, candidate));
     if (worst.isPresent()) {
       Stake stake = weights.stakeOf(loss);
-      site = new Harms(code, search, facts).state(loss, stake, candidate, evidence);
+      site = new Harms(code, search, facts).state(loss, same, stake, candidate, evidence);
       if (!loss.isFound()
           && (stake != Stake.SLIGHT || candidate.filter(SuspectCandidate::isPost).isPresent())) {
         // The search does not follow a queue to its thread, but nothing makes the commit wait.

@@ -6,7 +6,6 @@ import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.facts.FactCollector;
-import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
@@ -38,9 +37,10 @@ record Harms(FlowCode code, Search search, FactCollector facts) {
   private static final Set<Kind> WITHOUT_CONTEXT =
       Set.of(Kind.SWALLOWED_IN_DRAIN, Kind.UNLOGGED_STORE, Kind.FAILED_ITEMS, Kind.SECONDARY_LOST);
 
-  /** States a loss, and returns where it is reported. */
+  /** States a loss for all with the {@code same} cause, and returns where it is reported. */
   Site state(
       Loss loss,
+      List<Loss> same,
       Stake stake,
       Optional<SuspectCandidate> suspect,
       Optional<EvidenceClass> evidence) {
@@ -58,6 +58,9 @@ record Harms(FlowCode code, Search search, FactCollector facts) {
     }
     if (stated instanceof ProvenHarm proven) {
       new LostSends(code, search, facts).describe(violation, proven.kind());
+      stated =
+          proven.withChoices(
+              LossChoices.of(loss, same, suspect.filter(it -> it.site().equals(harm.site()))));
     }
     facts.addHazard(stated);
     return stated.site();
@@ -142,8 +145,8 @@ record Harms(FlowCode code, Search search, FactCollector facts) {
         step.site(),
         step.action() instanceof Step.Send send ? send.topic() : "",
         suspect
-            .filter(any -> loss.cause() == Cause.BUFFERED || !atStep)
-            .map(it -> loss.cause() == Cause.BUFFERED ? it.path() : pathThrough(it, step))
+            .filter(it -> loss.cause() == Cause.BUFFERED)
+            .map(SuspectCandidate::path)
             .orElse(step.path()),
         loss.violation().counterexample(),
         stake,
@@ -153,22 +156,8 @@ record Harms(FlowCode code, Search search, FactCollector facts) {
             .checkedCommit()
             .map(new CommittedMarks(code)::explain)
             .orElse(Explanation.NONE),
-        evidence);
-  }
-
-  /**
-   * Returns the path to the work that a suspect loses, with only the choices that lead to the
-   * suspect. A catch around a bus loses the work of whichever handler runs.
-   */
-  private static List<CallStep> pathThrough(SuspectCandidate suspect, Step work) {
-    return work.path().stream()
-        .map(
-            step ->
-                suspect.path().stream()
-                    .filter(step::equals)
-                    .findFirst()
-                    .orElseGet(() -> new CallStep(step.site(), step.description())))
-        .toList();
+        evidence,
+        List.of());
   }
 
   private Kind kindOf(Loss loss, Stake stake) {

@@ -81,7 +81,8 @@ public final class Search {
                           each.other(),
                           blind,
                           each.counterexample(),
-                          each.checkedCommit()));
+                          each.checkedCommit(),
+                          each.ofFaults()));
     }
   }
 
