@@ -67,6 +67,23 @@ final class AcceptanceTest {
     assertThat(findings(way)).containsExactly(FILE + " pipeline-reads-uncommitted");
   }
 
+  @Test
+  void aWarningOnACallAcceptsTheDoubtThatItBecomes() throws Exception {
+    String registry =
+        "java.util.Map.<String, Runnable>of(\"a\", () -> {}, \"b\", () -> {\n%s})\n.get(%s).run();";
+    String guessed = registry.formatted(POST, "org.farm.Routes.CURRENT");
+    project.write(CONFIG, project.read(CONFIG) + PREFIX);
+    project.write(".eoslint.yml", "failOnUnchecked: true\n");
+    accept(Way.BASELINE, registry.formatted(POST, "sack"));
+
+    work(guessed);
+
+    assertThat(project.findings("--no-baseline")).contains(FILE + " not-checked");
+    assertThat(findings(Way.BASELINE)).isEmpty();
+    project.run("baseline", "--prune");
+    assertThat(findings(Way.BASELINE)).isEmpty();
+  }
+
   @ParameterizedTest
   @EnumSource
   void aTransactionalListenerThatBeginsToSendIsReportedAgain(Way way) throws Exception {

@@ -13,6 +13,7 @@ import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.source.Notice;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -47,7 +48,8 @@ final class BaselineMatch {
     this.findings = findings.open();
     this.scope = scope;
     this.matching = new Matching<>(entries, findings, SiblingRules::generalOf);
-    this.merged = MergedPlaces.of(entries, findings, matching, mistakes);
+    this.merged = new LinkedHashMap<>(MergedPlaces.of(entries, findings, matching, mistakes));
+    merged.putAll(LoweredPlaces.of(entries, this.findings, matching));
     this.idleLines =
         matching.unmatched().stream().filter(line -> scope.covers(entry(line))).toList();
   }
