@@ -85,6 +85,24 @@ final class SharedCode {
             .isPresent();
   }
 
+  /**
+   * Returns the annotated methods of the files that the unit extends or starts. They run with its
+   * own, or an override that they call would first run without its caller.
+   */
+  Stream<MethodSymbol> calledByFramework(EntryPoints entries) {
+    return unused.stream()
+        .filter(
+            file ->
+                runUncalled.contains(file)
+                    && !file.isInLibrary()
+                    && !services.keepToThemselves(file))
+        .flatMap(file -> entries.in(file).stream())
+        .filter(
+            method ->
+                method.declaration().annotations().stream()
+                    .anyMatch(each -> !each.simpleName().equals("Override")));
+  }
+
   /** Returns the files that the unit has called, extends or starts, each of them only once. */
   List<SourceFile> takeUsed(Set<MethodSymbol> executed) {
     Set<String> called =

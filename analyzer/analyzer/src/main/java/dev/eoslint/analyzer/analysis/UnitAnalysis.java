@@ -268,7 +268,6 @@ final class UnitAnalysis {
             .toList();
     runMains(methods, interpreter);
     sessions.forEach(session -> session.runEntryPoints(interpreter));
-    runRemaining(methods, interpreter);
     SharedCode shared =
         new SharedCode(
             project,
@@ -277,6 +276,8 @@ final class UnitAnalysis {
             started,
             new OtherServices(project, this::isOfOtherService),
             triggers.clients());
+    runRemaining(
+        Stream.concat(shared.calledByFramework(entries), methods.stream()).toList(), interpreter);
     Set<String> claimed = runSharedCode(shared, entries, interpreter);
     sessions.forEach(
         session ->
