@@ -2,6 +2,8 @@ package dev.eoslint.analyzer.lint.account;
 
 import dev.eoslint.analyzer.analysis.ReadApplication;
 import dev.eoslint.analyzer.lint.account.CheckedConsumers.Part;
+import dev.eoslint.analyzer.model.Action;
+import dev.eoslint.analyzer.model.AssumedPipeline;
 import dev.eoslint.analyzer.model.Candidate;
 import dev.eoslint.analyzer.model.Candidate.Doubt;
 import dev.eoslint.analyzer.model.Certainty;
@@ -16,7 +18,6 @@ import dev.eoslint.analyzer.model.PassGrounds;
 import dev.eoslint.analyzer.model.Pipeline;
 import dev.eoslint.analyzer.model.SettingResolver;
 import dev.eoslint.analyzer.model.Site;
-import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.model.TransactionalWrites;
 import dev.eoslint.analyzer.rule.Finding;
 import java.util.HashSet;
@@ -53,11 +54,17 @@ record ConsumerItems(KafkaApplication application, ReadApplication read, MainFin
         application.pipelines().stream()
             .flatMap(
                 each -> Stream.concat(each.transaction().stream(), each.ownTransactions().stream()))
-            .map(TransactionScope::begin)
-            .collect(Collectors.toCollection(HashSet::new));
-    application.consuming().assumedPipelines().forEach(each -> joined.add(each.producer()));
+            .flatMap(each -> each.offsetCommits().stream())
+            .map(Action::site)
+            .collect(Collectors.toSet());
+    Set<Site> assumed =
+        application.consuming().assumedPipelines().stream()
+            .map(AssumedPipeline::producer)
+            .collect(Collectors.toSet());
+    // A shared helper can begin the transactions of several services, so its place joins nothing.
     return application.transactions().stream()
-        .filter(each -> !joined.contains(each.begin()))
+        .filter(each -> !assumed.contains(each.begin()))
+        .filter(each -> each.offsetCommits().stream().map(Action::site).noneMatch(joined::contains))
         .flatMap(each -> each.offsetCommits().stream().limit(1))
         .flatMap(
             offsets ->
