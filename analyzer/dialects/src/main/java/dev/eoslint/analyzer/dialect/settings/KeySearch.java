@@ -107,7 +107,9 @@ final class KeySearch {
     ClientConfig own = consumer.configs().get(0);
     SpentSettings spent = new SpentSettings(module.project());
     Predicate<Setting> mayReach =
-        each -> isStray(each) && !spent.isForAnother(each.site(), consumer.configs());
+        each ->
+            isStray(each)
+                && !spent.isForAnother(each.site(), consumer.creation(), consumer.configs());
     List<Setting> stray = all.stream().filter(mayReach).toList();
     // Without a sign that the repository has this consumer's settings, they come from elsewhere.
     if (stray.isEmpty()

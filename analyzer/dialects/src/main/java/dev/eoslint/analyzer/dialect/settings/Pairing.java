@@ -114,7 +114,7 @@ final class Pairing {
     List<ClientConfig> lost = use.users().getOrDefault(user, List.of());
     return described.configs().stream()
         .flatMap(config -> config.settings().stream())
-        .anyMatch(setting -> spent.isForAnother(setting.site(), lost));
+        .anyMatch(setting -> spent.isForAnother(setting.site(), user, lost));
   }
 
   /** A constructor can be reached with all settings on one route, and its loop only on another. */

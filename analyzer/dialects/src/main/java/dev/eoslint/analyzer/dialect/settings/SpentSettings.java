@@ -7,7 +7,6 @@ import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.UnseenInput;
 import dev.eoslint.analyzer.symbols.JavaProject;
-import dev.eoslint.analyzer.symbols.LocalSymbol;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.List;
@@ -20,57 +19,85 @@ import java.util.stream.Stream;
  */
 record SpentSettings(JavaProject project) {
 
+  private static final int MOST_CALLERS_IN_A_ROW = 3;
+
   /**
-   * Returns whether the setting at {@code definition} is for another consumer than the one with
-   * these configurations. That takes a known source of the latter: a consumer whose settings come
-   * from an unseen caller may be what the call creates.
+   * Returns whether the setting at {@code definition} is for another consumer than the one that is
+   * created at {@code creation}. That takes a known source of the latter's settings: a consumer
+   * that gets them from an unseen caller may be what the call creates.
    */
-  boolean isForAnother(Site definition, List<ClientConfig> lost) {
+  boolean isForAnother(Site definition, Site creation, List<ClientConfig> lost) {
     List<Site> sources =
         lost.stream().flatMap(config -> config.unseen().stream()).map(UnseenInput::site).toList();
+    List<Site> setup = Stream.concat(sources.stream(), Stream.of(creation)).toList();
     return !sources.isEmpty()
-        && methodAround(definition)
-            .filter(method -> sources.stream().noneMatch(method.declaration().site()::contains))
-            .filter(method -> spends(method, definition))
+        && callAround(definition)
+            .filter(
+                put ->
+                    isSpent(
+                        put.receiver().filter(map -> map.local().isPresent()).orElse(put),
+                        setup,
+                        0))
             .isPresent();
   }
 
-  private Optional<MethodSymbol> methodAround(Site place) {
+  private Optional<TypedExpression> callAround(Site place) {
     return project.sources().file(place.file()).filter(any -> place.isInCode()).stream()
         .flatMap(file -> project.typesIn(file).stream())
         .flatMap(type -> type.declaredMethods(method -> method.site().contains(place)))
-        .findFirst();
+        .flatMap(SpentSettings::callsIn)
+        .filter(call -> call.expression().site().contains(place))
+        .reduce((outer, inner) -> inner);
   }
 
-  private static boolean spends(MethodSymbol symbol, Site definition) {
-    Method method = symbol.declaration();
-    // A framework can pass the result of a bean, or the map that a callback has filled, anywhere.
-    if (method.isConstructor()
-        || SettingsMaps.returnsMap(method)
-        || method.hasAnnotation("Bean")
-        || method.hasAnnotation("Override")) {
+  /** Returns whether a map ends in a call, in code that has none of the places of {@code setup}. */
+  private static boolean isSpent(TypedExpression map, List<Site> setup, int depth) {
+    MethodSymbol symbol = map.method().orElse(null);
+    if (symbol == null || depth > MOST_CALLERS_IN_A_ROW) {
       return false;
     }
-    List<Expression> map =
-        symbol
-            .find(Expression.Call.class)
-            .filter(call -> call.site().contains(definition))
-            .reduce((outer, inner) -> inner)
-            .map(call -> occurrencesOfMap(new TypedExpression(call, symbol.owner())).toList())
-            .orElse(List.of());
+    Method method = symbol.declaration();
+    // A framework can pass a bean, or the map that a callback has filled, anywhere.
+    if (method.isConstructor()
+        || method.hasAnnotation("Bean")
+        || (method.hasAnnotation("Override") && map.isParameter())
+        || setup.stream().anyMatch(method.site()::contains)) {
+      return false;
+    } else if (SettingsMaps.returnsMap(method)) {
+      List<TypedExpression> results =
+          symbol
+              .owner()
+              .possibleUsersOf(method.name())
+              .flatMap(SpentSettings::callsIn)
+              .filter(call -> call.mayCall(symbol))
+              .toList();
+      return !results.isEmpty()
+          && results.stream().allMatch(result -> isSpent(result, setup, depth + 1));
+    }
     return symbol
         .find(Expression.class)
         .filter(code -> !code.isCallOf("putAll"))
         .filter(code -> !(code instanceof Expression.Call call && Reporting.isReport(call.name())))
-        .flatMap(code -> code.arguments().stream())
-        .anyMatch(map::contains);
+        .flatMap(code -> map.part(code).arguments())
+        .anyMatch(argument -> isSame(argument, map));
   }
 
-  /** Returns the uses of the local map that a call fills, or the call if it makes the map. */
-  private static Stream<Expression> occurrencesOfMap(TypedExpression call) {
-    return call.receiver()
-        .flatMap(TypedExpression::local)
-        .map(LocalSymbol::uses)
-        .orElseGet(() -> Stream.of(call.expression()));
+  /** Returns whether an argument is the map, its variable, or a variable that starts with it. */
+  private static boolean isSame(TypedExpression argument, TypedExpression map) {
+    Optional<Expression> written = Optional.of(map.expression());
+    return argument.expression().equals(map.expression())
+        || argument
+            .local()
+            .filter(
+                local ->
+                    map.local().equals(Optional.of(local))
+                        || local.declaration().initialiser().equals(written))
+            .isPresent();
+  }
+
+  private static Stream<TypedExpression> callsIn(MethodSymbol method) {
+    return method
+        .find(Expression.Call.class)
+        .map(call -> new TypedExpression(call, method.owner()));
   }
 }
