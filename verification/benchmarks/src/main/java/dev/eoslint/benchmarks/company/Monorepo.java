@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -62,15 +63,19 @@ record Monorepo(Path root) {
     Path pom = root.resolve("pom.xml");
     String build = Files.exists(pom) ? read(pom) : "";
     Map<Path, String> code = javaIn(root);
-    if (code.keySet().stream().noneMatch(file -> isShared(file, code))) {
+    Set<Path> shared = sharedAmong(code);
+    if (shared.isEmpty()) {
       return;
     }
     for (Path file : filesIn(root)) {
       if (BUILD_FILES.contains(nameOf(file))) {
         Files.delete(file);
       } else {
-        boolean shared = isJava(file) && isShared(file, code);
-        move(file, root.resolve(shared ? "library" : "service").resolve(root.relativize(file)));
+
+        move(
+            file,
+            root.resolve(shared.contains(file) ? "library" : "service")
+                .resolve(root.relativize(file)));
       }
     }
     String text = String.join("", code.values());
@@ -87,13 +92,30 @@ record Monorepo(Path root) {
         dependencies + "<dependency>" + coordinates("library") + "</dependency>");
   }
 
-  private static boolean isShared(Path file, Map<Path, String> code) {
-    String text = code.getOrDefault(file, "");
-    String name = nameOf(file).replace(".java", "");
+  /** Returns the files for the library, which must not import any of the service. */
+  private static Set<Path> sharedAmong(Map<Path, String> code) {
+    Map<Path, String> shared = new HashMap<>(code);
+    shared.entrySet().removeIf(each -> !mayBeShared(each.getKey(), each.getValue(), code));
+    Predicate<String> importsService =
+        text ->
+            code.keySet().stream()
+                .anyMatch(
+                    file -> !shared.containsKey(file) && text.contains("." + classOf(file) + ";"));
+    while (shared.values().stream().anyMatch(importsService)) {
+      shared.values().removeAll(shared.values().stream().filter(importsService).toList());
+    }
+    return shared.keySet();
+  }
+
+  private static boolean mayBeShared(Path file, String text, Map<Path, String> code) {
     return !CONSUMES_OR_CONFIGURES.matcher(text).find()
         && (CALLED_BY_SPRING.matcher(text).find()
             || code.values().stream()
-                .anyMatch(other -> !other.equals(text) && other.contains(name)));
+                .anyMatch(other -> !other.equals(text) && other.contains(classOf(file))));
+  }
+
+  private static String classOf(Path file) {
+    return nameOf(file).replace(".java", "");
   }
 
   private void writePom(String module, String parent, String dependencies) throws IOException {
@@ -109,7 +131,10 @@ record Monorepo(Path root) {
         .formatted(module);
   }
 
-  /** Returns the folders of the modules that hold no other, and that no other depends on. */
+  /**
+   * Returns the folders of the modules that hold no other, and that no other depends on. A config
+   * server is none, since it holds the settings of the services.
+   */
   List<String> services() throws IOException {
     Map<Path, String> builds = buildFiles();
     Set<Path> imported = importedAmong(builds.keySet());
@@ -118,6 +143,7 @@ record Monorepo(Path root) {
         (module, build) -> {
           List<Path> others = builds.keySet().stream().filter(it -> !it.equals(module)).toList();
           if (!module.equals(root)
+              && !build.contains("spring-cloud-config-server")
               && !imported.contains(module)
               && others.stream()
                   .noneMatch(
