@@ -13,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -29,6 +30,16 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 final class WrittenTypesTest {
   private static final int SAMPLE = 30;
+
+  /**
+   * Here only a written type says that an object from unread code is a consumer, or holds Flink's
+   * settings. Without it the row is gone or not applicable, but must still not pass.
+   */
+  private static final Set<String> KNOWN_BY_WRITTEN_TYPE =
+      Set.of(
+          "offsets-assumed-contiguous/silent/type-of-another-library",
+          "offsets-not-in-transaction/silent/consumer-of-unknown-origin",
+          "transactional-id-shared-in-process/fires/flink-sinks-read-one-option");
 
   @Tag("sweep")
   @TestFactory
@@ -53,7 +64,7 @@ final class WrittenTypesTest {
         Repository.root().resolve("test-fixtures/rules/not-checked/fires/aspect-calls-clients");
 
     assertThat(withoutTypes(Fixture.read(project)).mentions("RestTemplate client")).isFalse();
-    assertThat(openRows(project)).hasSize(3);
+    assertThat(rows(project).filter(WrittenTypesTest::isOpen)).hasSize(3);
     compare(project, scratch);
   }
 
@@ -73,11 +84,40 @@ final class WrittenTypesTest {
     }
     Path copy = Files.createTempDirectory(scratch, "copy").resolve(original.name());
     original.write(copy);
-    List<String> open = openRows(copy);
-    if (!open.isEmpty()) {
-      rewritten.write(copy);
-      assertThat(openRows(copy)).as(Repository.nameOf(project)).containsAll(open);
+    List<CheckedItem> open = rows(copy).filter(WrittenTypesTest::isOpen).toList();
+    if (open.isEmpty()) {
+      return;
     }
+    rewritten.write(copy);
+    List<CheckedItem> after = rows(copy).toList();
+    List<String> stillOpen =
+        after.stream().filter(WrittenTypesTest::isOpen).map(WrittenTypesTest::placeOf).toList();
+    List<String> cleared =
+        open.stream()
+            .map(WrittenTypesTest::placeOf)
+            .filter(row -> !stillOpen.contains(row))
+            .toList();
+
+    assertThat(after)
+        .filteredOn(row -> row.outcome() == CheckedItem.Outcome.PASSED)
+        .extracting(WrittenTypesTest::placeOf)
+        .noneMatch(cleared::contains);
+    if (KNOWN_BY_WRITTEN_TYPE.stream().noneMatch(project::endsWith)) {
+      // A row moves to its client if the value of a setting is lost.
+      for (CheckedItem row : open) {
+        assertThat(countLike(row, after))
+            .as("open rows like %s", placeOf(row))
+            .isGreaterThanOrEqualTo(countLike(row, open));
+      }
+    }
+  }
+
+  /** Counts the open rows of the same check and file. */
+  private static long countLike(CheckedItem row, List<CheckedItem> all) {
+    return all.stream()
+        .filter(WrittenTypesTest::isOpen)
+        .filter(each -> each.check() == row.check() && each.site().file().equals(row.site().file()))
+        .count();
   }
 
   private static Fixture withoutTypes(Fixture original) {
@@ -90,19 +130,21 @@ final class WrittenTypesTest {
     return fixture;
   }
 
-  /** Returns the check and line of each row that fails or is not checked. */
-  private static List<String> openRows(Path project) {
+  private static Stream<CheckedItem> rows(Path project) {
     return ShippedLinter.INSTANCE
         .lint(new LintRequest(project, List.of(project), LintSettings.defaults()))
         .coverage()
         .mainChecks()
         .items()
-        .stream()
-        .filter(
-            row ->
-                row.outcome() == CheckedItem.Outcome.FAILED
-                    || row.outcome() == CheckedItem.Outcome.NOT_CHECKED)
-        .map(row -> "%s %s:%d".formatted(row.check(), row.site().file(), row.site().startLine()))
-        .toList();
+        .stream();
+  }
+
+  private static boolean isOpen(CheckedItem row) {
+    return row.outcome() == CheckedItem.Outcome.FAILED
+        || row.outcome() == CheckedItem.Outcome.NOT_CHECKED;
+  }
+
+  private static String placeOf(CheckedItem row) {
+    return "%s %s:%d".formatted(row.check(), row.site().file(), row.site().startLine());
   }
 }

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.pipeline.call;
 
 import dev.eoslint.analyzer.dialect.effect.call.IdleCode;
+import dev.eoslint.analyzer.dialect.effect.call.OperationName;
 import dev.eoslint.analyzer.dialect.effect.idempotency.KafkaTransactions;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
@@ -203,6 +204,27 @@ public final class UnreadCalls {
         && !Guess.SETTING_METHOD.matches(call.method());
   }
 
+  /**
+   * Returns whether a call that is made for its effect goes to an object of unknown type: in a
+   * variable without a written one, or from a lookup by class. {@code target.add(row)} fits a
+   * mapper as well as a list.
+   */
+  private static boolean commandsUntypedObject(UnfollowedCall call) {
+    return call.type().isEmpty()
+        && OperationName.of(call.method()).changes()
+        && Syntax.isDropped(call.site(), call.frame())
+        && Syntax.receiverAt(call.site(), call.frame())
+            .filter(
+                receiver ->
+                    receiver.arguments().stream()
+                            .anyMatch(Expression.ClassLiteral.class::isInstance)
+                        || Syntax.typed(receiver, call.frame())
+                            .local()
+                            .filter(local -> local.declaration().type().isInferred())
+                            .isPresent())
+            .isPresent();
+  }
+
   private boolean staysInProcess(UnfollowedCall call) {
     // What a stream or a client has written has a row of its own.
     if ((call.arguments().isEmpty() && Guess.RELEASING_METHOD.matches(call.method()))
@@ -225,6 +247,7 @@ public final class UnreadCalls {
       return true;
     }
     return commands.roleInTransaction(call) == Commands.Role.HARMLESS
+        && !commandsUntypedObject(call)
         && !commands.targetOf(call).isExternal()
         && call.type().flatMap(JavaType::symbol).filter(TypeSymbol::isInterface).isEmpty();
   }
