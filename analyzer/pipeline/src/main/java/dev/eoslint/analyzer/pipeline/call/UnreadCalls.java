@@ -211,7 +211,7 @@ public final class UnreadCalls {
    */
   private static boolean commandsUntypedObject(UnfollowedCall call) {
     return call.type().isEmpty()
-        && OperationName.of(call.method()).changes()
+        && OperationName.of(call.method()).mayAdd()
         && Syntax.isDropped(call.site(), call.frame())
         && Syntax.receiverAt(call.site(), call.frame())
             .filter(
