@@ -76,11 +76,10 @@ final class GuessGate {
 
   private static Problem lowered(Problem problem, TargetChoice.Guess guess) {
     return explained(
-            problem, "This is only an info because eoslint cannot tell which target that call has.")
-        .withMessage(
-            "If the call at %s goes to %s: %s"
-                .formatted(placeOf(guess.call()), guess.target(), problem.message()))
-        .withRelated(guess.call(), "may go to another target")
+            problem,
+            "This is only an info because the call at %s may never go to %s."
+                .formatted(placeOf(guess.call()), guess.target()))
+        .withRelated(guess.call(), "its target could not be computed")
         .withSeverity(Severity.INFO)
         .withCircumstance(Circumstance.GUESSED_TARGET);
   }

@@ -297,12 +297,6 @@ public record Problem(
     return with(copy -> copy.choices = chosen);
   }
 
-  /** Returns this problem with another message. */
-  @Internal
-  public Problem withMessage(String text) {
-    return with(copy -> copy.message = text);
-  }
-
   /** Returns this problem with its own severity. */
   public Problem withSeverity(Severity own) {
     return with(copy -> copy.severity = Optional.of(own));
@@ -390,7 +384,7 @@ public record Problem(
     change.accept(copy);
     return new Problem(
         site,
-        copy.message,
+        message,
         copy.related,
         copy.path,
         copy.severity,
@@ -409,7 +403,7 @@ public record Problem(
   }
 
   private final class MutableCopy {
-    String message = message();
+
     List<RelatedSite> related = related();
     List<RelatedSite> path = path();
     Optional<Severity> severity = severity();

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.lint.account;
 
 import dev.eoslint.analyzer.model.Environments;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.rule.Circumstance;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.Severity;
 import java.util.ArrayList;
@@ -152,7 +153,11 @@ final class MainFindings {
   }
 
   static CheckedItem undecided(Finding info, Items items) {
-    return items.notChecked(info.site(), info.message(), info.fix(), info.remedy());
+    String reason =
+        info.circumstances().contains(Circumstance.GUESSED_TARGET)
+            ? explanationOf(info)
+            : info.message();
+    return items.notChecked(info.site(), reason, info.fix(), info.remedy());
   }
 
   static String explanationOf(Finding info) {

@@ -262,6 +262,11 @@ public sealed interface AbstractValue {
     return this instanceof Scalar && text().orElse("").equals(Boolean.toString(expected));
   }
 
+  /** Returns whether this is certainly {@code true} or certainly {@code false}. */
+  default boolean isDecided() {
+    return isKnown(true) || isKnown(false);
+  }
+
   /** Returns the ids of all objects that this value can refer to. */
   default List<Integer> references() {
     if (this instanceof Reference reference) {

@@ -110,12 +110,8 @@ record Branching(Interpreter interpreter, boolean ofLoop) {
       state.changeAllStatuses(Typestate::whenPerhapsToldApart);
     }
     State otherwise = state.fork();
-    new Strategies(interpreter).assume(condition, true, at);
-    new Strategies(interpreter).assume(condition, false, at.with(otherwise));
-    if (interpreter.relevance().isWatched(at)) {
-      Selections.assume(condition, value, true, state);
-      Selections.assume(condition, value, false, otherwise);
-    }
+    new Strategies(interpreter).assume(condition, value, true, at);
+    new Strategies(interpreter).assume(condition, value, false, at.with(otherwise));
     QueryDecisions.note(condition.site(), value, true, state);
     QueryDecisions.note(condition.site(), value, false, otherwise);
     Conditions.assume(condition, true, at);

@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.engine.domain.Selection;
 import dev.eoslint.analyzer.engine.interpreter.TargetChoices.Reason;
 import dev.eoslint.analyzer.engine.spi.FrameworkModel;
 import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -55,7 +56,10 @@ final class Candidates {
       return Reason.GUESS;
     }
     Reason reason = reasonOf(receiver);
-    return reason == Reason.GUESS && (isOnlyTaker(type) || isInjected(type)) ? Reason.ONLY : reason;
+    return reason == Reason.GUESS
+            && (isOnlyTaker(type) || isInjected(type) || hasOnlyStubsBeside(type))
+        ? Reason.ONLY
+        : reason;
   }
 
   /** Returns why a call runs on each of the objects that {@code receiver} can be. */
@@ -70,6 +74,12 @@ final class Candidates {
         kind == Selection.Kind.BY_BRANCH
             || (kind == Selection.Kind.UNSEEN && receiver instanceof AbstractValue.Choice);
     return ofOwnBranches ? Reason.ONLY : Reason.GUESS;
+  }
+
+  /** Settings that select nothing but a mock are not those of production. */
+  private boolean hasOnlyStubsBeside(TypeSymbol type) {
+    return SwitchedOffBeans.areStubs(
+        fitting.stream().filter(other -> !other.equals(type)).toList());
   }
 
   /** Returns whether an argument can be an object that no other class takes. */
@@ -91,8 +101,9 @@ final class Candidates {
   }
 
   /**
-   * Returns whether a container injects this class under some settings: a condition switches it on,
-   * or no other bean is always there. {@link SwitchedOffBeans} has judged those settings.
+   * Returns whether a container injects this class under some settings: it is primary, a condition
+   * switches it on, or no other bean is always there. {@link SwitchedOffBeans} has judged those
+   * settings.
    */
   private boolean isInjected(TypeSymbol type) {
     FrameworkModel framework = interpreter.framework();
@@ -100,6 +111,7 @@ final class Candidates {
         && receiver.lostAt().isEmpty()
         && framework.manages(type)
         && (isConditional(type)
+            || annotationsOf(type).anyMatch("Primary"::equals)
             || fitting.stream()
                 .allMatch(
                     other ->
@@ -107,6 +119,11 @@ final class Candidates {
   }
 
   private boolean isConditional(TypeSymbol bean) {
+    return annotationsOf(bean).anyMatch(LibraryName.BEAN_CONDITION::matches);
+  }
+
+  /** Returns the names of the annotations on a bean's class, and on the code that makes it. */
+  private Stream<String> annotationsOf(TypeSymbol bean) {
     return Stream.concat(
             bean.declaration().annotations().stream(),
             interpreter.framework().makerOf(bean).stream()
@@ -115,7 +132,7 @@ final class Candidates {
                         Stream.concat(
                             maker.declaration().annotations().stream(),
                             maker.owner().declaration().annotations().stream())))
-        .anyMatch(annotation -> LibraryName.BEAN_CONDITION.matches(annotation.simpleName()));
+        .map(Annotation::simpleName);
   }
 
   private boolean takes(TypeSymbol type, List<AbstractValue> arguments) {

@@ -3,7 +3,6 @@ package dev.eoslint.analyzer.engine.interpreter;
 import dev.eoslint.analyzer.engine.dispatch.EvaluatedCall;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Selection;
-import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
 import dev.eoslint.analyzer.engine.state.Sequences;
 import dev.eoslint.analyzer.engine.state.Sources;
@@ -11,6 +10,7 @@ import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.model.Value;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Notes on a value how a lookup or a test has selected it. See {@link Selection}. */
@@ -62,41 +62,29 @@ final class Selections {
   }
 
   /**
-   * Notes the outcome of an open condition on the local variables that it asks something.
+   * Notes on a local variable the outcome of a condition that could not be computed.
    *
-   * @param value what the condition evaluates to
+   * @param condition its parts, beginning with the whole
+   * @param value what it evaluates to
    */
-  static void assume(Expression condition, AbstractValue value, boolean outcome, State state) {
-    List<Expression> parts = Syntax.partsOf(condition);
-    for (Expression part : parts) {
-      if (part instanceof Expression.Call || part instanceof Expression.InstanceOf) {
-        for (Expression operand : Syntax.partsOf(part)) {
-          operand.simpleName().ifPresent(name -> assume(name, parts, value, outcome, state));
-        }
-      }
-    }
-  }
-
-  private static void assume(
+  static void noteTest(
       String name, List<Expression> condition, AbstractValue value, boolean outcome, State state) {
-    state
-        .variable(name)
-        .filter(held -> Sequences.isStrategy(held, state))
-        .ifPresent(
-            held -> {
-              boolean byRecord =
-                  !value.sources().isEmpty()
-                      || condition.stream()
-                          .flatMap(part -> part.simpleName().flatMap(state::variable).stream())
-                          .anyMatch(operand -> !operand.sources().isEmpty());
-              // A comparison selects the element that is equal.
-              boolean unequal =
-                  condition.get(0) instanceof Expression.Binary test
-                      && test.operator().equals("!=");
-              Selection tested = held.selection().tested(outcome != unequal, byRecord);
-              if (!tested.equals(held.selection())) {
-                state.assign(name, held.selected(tested));
-              }
-            });
+    Optional<AbstractValue> held =
+        state.variable(name).filter(it -> Sequences.isStrategy(it, state));
+    if (held.isEmpty()) {
+      return;
+    }
+    boolean byRecord =
+        !value.sources().isEmpty()
+            || condition.stream()
+                .flatMap(part -> part.simpleName().flatMap(state::variable).stream())
+                .anyMatch(operand -> !operand.sources().isEmpty());
+    // A comparison selects the element that is equal.
+    boolean unequal =
+        condition.get(0) instanceof Expression.Binary test && test.operator().equals("!=");
+    Selection tested = held.get().selection().tested(outcome != unequal, byRecord);
+    if (!tested.equals(held.get().selection())) {
+      state.assign(name, held.get().selected(tested));
+    }
   }
 }

@@ -67,8 +67,13 @@ record Strategies(Interpreter interpreter) {
         : value.selection();
   }
 
-  /** Narrows the local variables of a condition that has had this outcome. */
-  void assume(Expression condition, boolean outcome, ExecutionContext at) {
+  /**
+   * Narrows the local variables of an open condition that has had this outcome. Unless it can be
+   * computed for each bean, a variable keeps the note that a test has selected it.
+   *
+   * @param value what the condition evaluates to
+   */
+  void assume(Expression condition, AbstractValue value, boolean outcome, ExecutionContext at) {
     List<Expression> parts = mayChoose(at) ? Syntax.partsOf(condition) : List.of();
     if (parts.stream()
             .noneMatch(
@@ -77,15 +82,21 @@ record Strategies(Interpreter interpreter) {
       return;
     }
     for (String name : parts.stream().flatMap(part -> part.simpleName().stream()).toList()) {
+      List<AbstractValue> answers = new ArrayList<>();
       BiPredicate<AbstractValue, ExecutionContext> mayAgree =
           (bean, aside) -> {
             aside.state().assign(name, bean);
-            return !interpreter.evaluate(condition, aside).isKnown(!outcome);
+            AbstractValue answer = interpreter.evaluate(condition, aside);
+            answers.add(answer);
+            return !answer.isKnown(!outcome);
           };
-      at.state()
-          .variable(name)
-          .flatMap(value -> narrowed(value, mayAgree, at))
-          .ifPresent(left -> at.state().assign(name, left));
+      Optional<AbstractValue> left =
+          at.state().variable(name).flatMap(held -> narrowed(held, mayAgree, at));
+      left.ifPresent(beans -> at.state().assign(name, beans));
+      boolean computed = left.isPresent() && answers.stream().allMatch(AbstractValue::isDecided);
+      if (!computed && interpreter.relevance().isWatched(at)) {
+        Selections.noteTest(name, parts, value, outcome, at.state());
+      }
     }
   }
 

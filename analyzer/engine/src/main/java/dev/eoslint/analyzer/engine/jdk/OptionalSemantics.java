@@ -250,7 +250,8 @@ public final class OptionalSemantics implements LibrarySemantics {
     return value instanceof AbstractValue.Opaque opaque
             && opaque.type().filter(type -> type.is(OPTIONAL)).isPresent()
         ? new AbstractValue.Opaque(
-            opaque.type().flatMap(type -> type.elementType()), opaque.sources(), opaque.reply())
+                opaque.type().flatMap(type -> type.elementType()), opaque.sources(), opaque.reply())
+            .selected(opaque.selection())
         : value;
   }
 

@@ -15,11 +15,13 @@ import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.typestate.FilteredElements;
 import dev.eoslint.analyzer.symbols.JavaType;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 
 /**
  * Models {@code Stream.filter} with a predicate that depends on a yes-or-no query, as in {@code
@@ -61,7 +63,7 @@ final class StreamFilters {
     // A filter on the rows of a query does not decide on anything but the rows themselves.
     questions.removeAll(Sources.of(stream, state));
     if (questions.isEmpty()) {
-      return tested(chosen(stream, element, round, filter).orElse(stream), answer, filter);
+      return chosen(stream, element, answer, round, filter);
     }
     int label = state.allocate(new LibraryObject(LABEL, Optional.of(filter.site()), Map.of()));
     state.setStatus(
@@ -104,23 +106,36 @@ final class StreamFilters {
         .anyMatch(value -> !value.sources().isEmpty());
   }
 
-  /** Returns the stream of the beans that can pass. A parallel stream has to stay what it is. */
-  private static Optional<AbstractValue> chosen(
-      AbstractValue stream, AbstractValue element, Frame round, Invocation filter) {
+  /**
+   * Returns the stream of the beans that can pass. A parallel stream has to stay what it is.
+   *
+   * @param answer what the predicate says of any element
+   */
+  private static AbstractValue chosen(
+      AbstractValue stream,
+      AbstractValue element,
+      AbstractValue answer,
+      Frame round,
+      Invocation filter) {
     State state = filter.state();
-    return state.object(stream, LibraryObject.class).isPresent()
-        ? Optional.empty()
-        : filter
-            .engine()
-            .narrowed(
-                element,
-                filter.argumentOrOpaque(0),
-                (passes, aside) -> !passes.isKnown(false),
-                state,
-                round)
-            .map(
-                left ->
-                    state.reference(new Sequence(List.of(left), false, element.typeIfOpaque())));
+    List<AbstractValue> answers = new ArrayList<>();
+    BiPredicate<AbstractValue, State> mayPass =
+        (passes, aside) -> {
+          answers.add(passes);
+          return !passes.isKnown(false);
+        };
+    Optional<AbstractValue> left =
+        state.object(stream, LibraryObject.class).isPresent()
+            ? Optional.empty()
+            : filter
+                .engine()
+                .narrowed(element, filter.argumentOrOpaque(0), mayPass, state, round)
+                .map(
+                    beans ->
+                        state.reference(
+                            new Sequence(List.of(beans), false, element.typeIfOpaque())));
+    return left.filter(any -> answers.stream().allMatch(AbstractValue::isDecided))
+        .orElseGet(() -> tested(left.orElse(stream), answer, filter));
   }
 
   private static Instance labelled(Instance instance, int label) {
