@@ -105,14 +105,22 @@ final class KeySearch {
       return;
     }
     ClientConfig own = consumer.configs().get(0);
-    SpentSettings spent = new SpentSettings(module.project());
+    SpentSettings spent = new SpentSettings(module.project(), module.facts());
     Predicate<Setting> mayReach =
         each ->
             isStray(each)
                 && !spent.isForAnother(each.site(), consumer.creation(), consumer.configs());
     List<Setting> stray = all.stream().filter(mayReach).toList();
+
+    // Kafka's default does not count where a container may replace it, in settings that are not
+    // seen.
+    boolean mayBeReplaced =
+        key.equals(AUTO_COMMIT)
+            && consumer.framework().managesClients()
+            && own.settings().isEmpty();
     // Without a sign that the repository has this consumer's settings, they come from elsewhere.
     if (stray.isEmpty()
+        && !mayBeReplaced
         && !own.mentions(key)
         && (MergedSettings.areOwnWithOverrides(own)
             || isTransactionalAndMadeHere(consumer)

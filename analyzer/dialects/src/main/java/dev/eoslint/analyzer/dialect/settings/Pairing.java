@@ -42,7 +42,7 @@ final class Pairing {
     this.facts = module.facts();
     this.modules = module.modules();
     this.module = module;
-    this.spent = new SpentSettings(module.project());
+    this.spent = new SpentSettings(module.project(), facts);
     this.use = use;
   }
 

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.settings;
 
 import dev.eoslint.analyzer.engine.query.Reporting;
+import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.model.ClientConfig;
@@ -17,20 +18,24 @@ import java.util.stream.Stream;
  * Tells which settings in code cannot be those that a consumer lacks, because their method hands
  * them to another call and does not give them back.
  */
-record SpentSettings(JavaProject project) {
+record SpentSettings(JavaProject project, FactCollector facts) {
 
   private static final int MOST_CALLERS_IN_A_ROW = 3;
 
   /**
    * Returns whether the setting at {@code definition} is for another consumer than the one that is
-   * created at {@code creation}. That takes a known source of the latter's settings: a consumer
-   * that gets them from an unseen caller may be what the call creates.
+   * created at {@code creation}. That takes a container, or a known source of the settings: a plain
+   * consumer that gets them from an unseen caller may be what the call creates.
    */
   boolean isForAnother(Site definition, Site creation, List<ClientConfig> lost) {
     List<Site> sources =
         lost.stream().flatMap(config -> config.unseen().stream()).map(UnseenInput::site).toList();
     List<Site> setup = Stream.concat(sources.stream(), Stream.of(creation)).toList();
-    return !sources.isEmpty()
+    boolean ofContainer =
+        facts.consumers().stream()
+            .anyMatch(
+                each -> each.creation().equals(creation) && each.framework().managesClients());
+    return (ofContainer || !sources.isEmpty())
         && callAround(definition)
             .filter(
                 put ->
