@@ -70,7 +70,7 @@ record Monorepo(Path root) {
     for (Path file : filesIn(root)) {
       if (BUILD_FILES.contains(nameOf(file))) {
         Files.delete(file);
-      } else {
+      } else if (!nameOf(file).equals(".eoslint.yml")) {
 
         move(
             file,

@@ -47,11 +47,6 @@ record Sweep(Launcher eoslint, Monorepo repository) {
     List<String> others = services.stream().filter(other -> !other.equals(service)).toList();
     List<Trial> trials = new ArrayList<>();
     List<Objection> selected = lint(service);
-    Path classPath = repository.root().resolve(service).resolve(CLASS_PATH);
-    if (Files.exists(classPath)) {
-      List<Objection> withJars = lint(service, "--classpath=@" + classPath);
-      trials.addAll(compare(Company.WITH_CLASS_PATH, service, selected, withJars));
-    }
 
     repository.remove(others);
     List<Objection> alone = others.isEmpty() ? whole : lint(".");
@@ -66,6 +61,11 @@ record Sweep(Launcher eoslint, Monorepo repository) {
 
       List<Objection> local = selected.stream().filter(each -> !each.mayComeFromOthers()).toList();
       trials.addAll(compare(Company.ALONE, service, local, alone));
+    }
+    Path classPath = repository.root().resolve(service).resolve(CLASS_PATH);
+    if (Files.exists(classPath)) {
+      trials.addAll(
+          compare(Company.WITH_CLASS_PATH, service, own, lint(".", "--classpath=@" + classPath)));
     }
     if (!own.isEmpty()) {
       Path first = repository.addNeighbor(service, "a-neighbor");
