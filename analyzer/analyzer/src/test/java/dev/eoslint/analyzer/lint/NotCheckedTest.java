@@ -70,7 +70,7 @@ final class NotCheckedTest {
                 new SuppressionReader(write(file, lines)).read(List.of(file)), catalogue),
             catalogue);
 
-    assertThat(items.accountOf(finding -> true, site -> true).items())
+    assertThat(items.accountOf(finding -> true, site -> true, site -> true).items())
         .extracting(CheckedItem::outcome)
         .containsExactly(Outcome.ACCEPTED);
   }
