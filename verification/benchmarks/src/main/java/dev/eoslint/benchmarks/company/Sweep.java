@@ -65,7 +65,7 @@ record Sweep(Launcher eoslint, Monorepo repository) {
     Path classPath = repository.root().resolve(service).resolve(CLASS_PATH);
     if (Files.exists(classPath)) {
       trials.addAll(
-          compare(Company.WITH_CLASS_PATH, service, own, lint(".", "--classpath=@" + classPath)));
+          compare(Company.WITH_CLASS_PATH, service, alone, lint(".", "--classpath=@" + classPath)));
     }
     if (!own.isEmpty()) {
       Path first = repository.addNeighbor(service, "a-neighbor");
