@@ -12,7 +12,6 @@ import dev.eoslint.fixtures.Repository;
 import dev.eoslint.fixtures.Sample;
 import dev.eoslint.fixtures.ShippedLinter;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -46,24 +45,12 @@ final class RegistriesTest {
   @Tag("sweep")
   @TestFactory
   Stream<DynamicTest> guessNeitherBlamesNorClears(@TempDir Path scratch) {
-    return Stream.concat(
-            foldersIn(Repository.ruleFixtures())
-                .flatMap(RegistriesTest::foldersIn)
-                .flatMap(RegistriesTest::foldersIn),
-            Repository.deliveryCases().values().stream())
+    return Repository.projects()
         .filter(project -> Sample.CURRENT.takesOneIn(SAMPLE, Repository.nameOf(project)))
         .map(
             project ->
                 DynamicTest.dynamicTest(
                     Repository.nameOf(project), () -> compare(project, scratch)));
-  }
-
-  private static Stream<Path> foldersIn(Path parent) {
-    try (Stream<Path> entries = Files.list(parent)) {
-      return entries.filter(Files::isDirectory).sorted().toList().stream();
-    } catch (IOException failure) {
-      throw new UncheckedIOException(failure);
-    }
   }
 
   private static void compare(Path project, Path scratch) throws IOException {

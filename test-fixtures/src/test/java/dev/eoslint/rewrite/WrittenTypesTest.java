@@ -9,7 +9,6 @@ import dev.eoslint.fixtures.Repository;
 import dev.eoslint.fixtures.Sample;
 import dev.eoslint.fixtures.ShippedLinter;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -44,13 +43,7 @@ final class WrittenTypesTest {
   @Tag("sweep")
   @TestFactory
   Stream<DynamicTest> droppedTypesClearNoRow(@TempDir Path scratch) {
-    return Stream.of(
-            foldersIn(Repository.ruleFixtures())
-                .flatMap(WrittenTypesTest::foldersIn)
-                .flatMap(WrittenTypesTest::foldersIn),
-            foldersIn(Repository.applications()),
-            Repository.deliveryCases().values().stream())
-        .flatMap(each -> each)
+    return Repository.projects()
         .filter(project -> Sample.CURRENT.takesOneIn(SAMPLE, Repository.nameOf(project)))
         .map(
             project ->
@@ -66,14 +59,6 @@ final class WrittenTypesTest {
     assertThat(withoutTypes(Fixture.read(project)).mentions("RestTemplate client")).isFalse();
     assertThat(rows(project).filter(WrittenTypesTest::isOpen)).hasSize(3);
     compare(project, scratch);
-  }
-
-  private static Stream<Path> foldersIn(Path parent) {
-    try (Stream<Path> entries = Files.list(parent)) {
-      return entries.filter(Files::isDirectory).sorted().toList().stream();
-    } catch (IOException failure) {
-      throw new UncheckedIOException(failure);
-    }
   }
 
   private static void compare(Path project, Path scratch) throws IOException {

@@ -36,12 +36,27 @@ final class BeanLookups implements ThirdPartySemantics {
       return Optional.empty();
     }
     return call.arguments().stream()
-        .flatMap(argument -> argument.text().stream())
-        .map(name -> classNamed(name, call.frame().type()))
+        .flatMap(argument -> classGivenBy(argument, call.frame().type()).stream())
         .filter(type -> type.symbol().isPresent() || isClassName(type))
         .findFirst()
         .map(bean -> wrapped(bean, wrapper, call))
         .map(type -> call.engine().materialise(AbstractValue.opaque(), type, call.state()));
+  }
+
+  /**
+   * Returns the class of a literal, or the bound of an unknown {@code Class<? extends Handler>}.
+   */
+  private static Optional<JavaType> classGivenBy(AbstractValue argument, TypeSymbol in) {
+    return argument
+        .text()
+        .map(name -> classNamed(name, in))
+        .or(
+            () ->
+                argument
+                    .typeIfOpaque()
+                    .filter(type -> type.is("java.lang.Class"))
+                    .flatMap(type -> type.arguments().stream().findFirst())
+                    .filter(bound -> bound.symbol().isPresent()));
   }
 
   /** A class that shares the file of another is only found by its simple name. */

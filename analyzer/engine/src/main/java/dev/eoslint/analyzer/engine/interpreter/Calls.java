@@ -365,7 +365,17 @@ record Calls(Interpreter interpreter) {
     EvaluatedCall rest =
         new EvaluatedCall(
             reference.name(), arguments.subList(1, arguments.size()), reference.site());
-    return interpreter.dispatch().call(receiver, rest, at);
+    AbstractValue result = interpreter.dispatch().call(receiver, rest, at);
+    // Entry::getValue gives what the type arguments of the entry say.
+    AbstractValue typed =
+        result instanceof AbstractValue.Opaque opaque && lacksType(opaque)
+            ? receiver
+                .typeIfOpaque()
+                .flatMap(container -> GenericResults.of(container, rest.name()))
+                .<AbstractValue>map(known -> opaque.as(Optional.of(known)))
+                .orElse(result)
+            : result;
+    return Selections.ofResult(typed, receiver, rest, at.state());
   }
 
   /** Returns whether the first argument of {@code Order::key} is what the method is called on. */

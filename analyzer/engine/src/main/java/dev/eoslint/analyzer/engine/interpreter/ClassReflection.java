@@ -80,10 +80,12 @@ record ClassReflection(Interpreter interpreter) {
                     .withSources(value.sources()));
   }
 
-  private AbstractValue cast(AbstractValue value, TypeSymbol type, ExecutionContext at) {
-    return interpreter
-        .symbolicInputs()
-        .materialise(TypeTests.narrowed(value, type, at.state()), JavaType.of(type), at.state());
+  private static AbstractValue cast(AbstractValue value, TypeSymbol type, ExecutionContext at) {
+    AbstractValue narrowed = TypeTests.narrowed(value, type, at.state());
+    return narrowed instanceof AbstractValue.Opaque opaque
+            && opaque.type().flatMap(JavaType::symbol).isEmpty()
+        ? opaque.as(Optional.of(JavaType.of(type)))
+        : narrowed;
   }
 
   /**

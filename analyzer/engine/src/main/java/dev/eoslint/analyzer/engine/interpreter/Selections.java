@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.engine.interpreter;
 
 import dev.eoslint.analyzer.engine.dispatch.EvaluatedCall;
+import dev.eoslint.analyzer.engine.dispatch.ObjectClasses;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Selection;
 import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
@@ -34,6 +35,7 @@ final class Selections {
           : result;
     } else if (!LOOKUPS.contains(call.name())
         || result.selection().beanName().isPresent()
+        || ObjectClasses.of(result, state).isPresent()
         || state.projectTypeOf(receiver).isPresent()) {
       return result;
     }

@@ -38,6 +38,14 @@ final class TextSemantics implements LibrarySemantics {
       Set.of("java.lang.StringBuilder", "java.lang.StringBuffer");
   private static final JavaType JOINING = JavaType.library("joining collector");
   private static final String CONTENT = "content";
+
+  /** The methods that make the name of a bean from that of its class. */
+  private static final Set<String> UNCAPITALIZING =
+      Set.of(
+          "java.beans.Introspector.decapitalize",
+          "org.springframework.util.StringUtils.uncapitalize",
+          "org.apache.commons.lang3.StringUtils.uncapitalize");
+
   private static final Pattern CONVERSION = Pattern.compile("%(?:\\d+\\$)?[-#+ 0,(]*\\d*[sdn%]");
 
   @Override
@@ -62,6 +70,16 @@ final class TextSemantics implements LibrarySemantics {
               .reference(
                   new LibraryObject(JOINING, Optional.of(invocation.site()), Map.of())
                       .withArguments(invocation.arguments())));
+    } else if (invocation.argumentOrOpaque(0) instanceof Scalar name
+        && UNCAPITALIZING.contains(invocation.typeName() + "." + invocation.method())) {
+      // Introspector leaves a name that starts with two capitals as it is.
+      boolean keepsAcronym = invocation.isOn("java.beans.Introspector");
+      return mapped(
+          name,
+          text ->
+              text.isEmpty() || (keepsAcronym && text.matches("\\p{Lu}{2}.*"))
+                  ? text
+                  : Character.toLowerCase(text.charAt(0)) + text.substring(1));
     }
     return invocation.isOn(STRING) ? staticMethod(invocation) : Optional.empty();
   }

@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.pipeline.call;
 
 import dev.eoslint.analyzer.dialect.effect.call.IdleCode;
-import dev.eoslint.analyzer.dialect.effect.call.OperationName;
 import dev.eoslint.analyzer.dialect.effect.idempotency.KafkaTransactions;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
@@ -194,37 +193,6 @@ public final class UnreadCalls {
             .isEmpty();
   }
 
-  /** Returns whether the receiver has lost its type, so that any code of the project may run. */
-  private static boolean isOnAnyObject(UnfollowedCall call) {
-    return call.receiver()
-            .flatMap(AbstractValue::typeIfOpaque)
-            .filter(JavaType::isVague)
-            .isPresent()
-        && !call.arguments().isEmpty()
-        && !Guess.SETTING_METHOD.matches(call.method());
-  }
-
-  /**
-   * Returns whether a call that is made for its effect goes to an object of unknown type: in a
-   * variable without a written one, or from a lookup by class. {@code target.add(row)} fits a
-   * mapper as well as a list.
-   */
-  private static boolean commandsUntypedObject(UnfollowedCall call) {
-    return call.type().isEmpty()
-        && OperationName.of(call.method()).mayAdd()
-        && Syntax.isDropped(call.site(), call.frame())
-        && Syntax.receiverAt(call.site(), call.frame())
-            .filter(
-                receiver ->
-                    receiver.arguments().stream()
-                            .anyMatch(Expression.ClassLiteral.class::isInstance)
-                        || Syntax.typed(receiver, call.frame())
-                            .local()
-                            .filter(local -> local.declaration().type().isInferred())
-                            .isPresent())
-            .isPresent();
-  }
-
   private boolean staysInProcess(UnfollowedCall call) {
     // What a stream or a client has written has a row of its own.
     if ((call.arguments().isEmpty() && Guess.RELEASING_METHOD.matches(call.method()))
@@ -241,13 +209,13 @@ public final class UnreadCalls {
                         first -> idleCode.isIdle(type, call.method())))
         .isPresent()) {
       return true;
-    } else if (call.reason() == UnfollowedCall.Reason.PAST_A_LIMIT || isOnAnyObject(call)) {
+    } else if (call.reason() == UnfollowedCall.Reason.PAST_A_LIMIT) {
       return false;
     } else if (commands.defaults().changesOwnObject(UnseenCalls.outward(call, true, false))) {
       return true;
     }
     return commands.roleInTransaction(call) == Commands.Role.HARMLESS
-        && !commandsUntypedObject(call)
+        && !UntypedReceivers.mayDoWork(call)
         && !commands.targetOf(call).isExternal()
         && call.type().flatMap(JavaType::symbol).filter(TypeSymbol::isInterface).isEmpty();
   }
