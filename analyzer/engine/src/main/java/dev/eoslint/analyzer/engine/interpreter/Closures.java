@@ -174,7 +174,7 @@ record Closures(Interpreter interpreter) {
       List<AbstractValue> arguments, AbstractValue function, ExecutionContext at) {
     return at.state()
         .object(function, Closure.class)
-        .filter(any -> arguments.isEmpty() && at.frame().isIn(Frame.Processing.class))
+        .filter(any -> arguments.isEmpty() && at.frame().isWatched())
         .map(closure -> MethodReferences.arities(closure, List.of(0, 1, 2), at.state()).get(0))
         .map(count -> Collections.nCopies(count, AbstractValue.opaque()))
         .orElse(arguments);
