@@ -52,6 +52,8 @@ public final class ConstantTexts {
 
   /** Returns false for the field of an object, which need not keep its initial value. */
   private static boolean isNamedAsConstant(TypedExpression name, FieldSymbol field) {
-    return name.expression() instanceof Expression.Name || field.declaration().isStatic();
+    return name.expression() instanceof Expression.Name
+        || field.declaration().isStatic()
+        || field.owner().isInterface();
   }
 }

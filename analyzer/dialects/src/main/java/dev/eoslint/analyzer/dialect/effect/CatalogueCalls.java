@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.dialect.effect.catalogue.Receiver;
 import dev.eoslint.analyzer.dialect.effect.catalogue.RowStep;
 import dev.eoslint.analyzer.dialect.effect.catalogue.TypeRules;
 import dev.eoslint.analyzer.dialect.effect.guard.DuplicateKeys;
+import dev.eoslint.analyzer.dialect.effect.http.HttpRequests;
 import dev.eoslint.analyzer.dialect.effect.http.RequestInterceptors;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
@@ -100,7 +101,11 @@ final class CatalogueCalls implements LibrarySemantics {
         .object(result, LibraryObject.class)
         .filter(object -> isLazy(object.type()))
         .filter(publisher -> publisher.creation().equals(Optional.of(invocation.site())))
-        .ifPresent(publisher -> reporter.awaitsSubscriber(Draft.of(publisher), invocation));
+        .map(Draft::of)
+        .ifPresent(
+            draft ->
+                reporter.awaitsSubscriber(
+                    draft, () -> HttpRequests.describe(draft, invocation), invocation));
     unsent =
         rule.get().steps().stream()
             .filter(step -> step.kind() == RowStep.Kind.SENDS_IF_DROPPED)

@@ -28,6 +28,8 @@ final class DeclaredTypes {
                       : variable.type());
     } else if (expression instanceof Expression.Call) {
       return code.callees().only().map(MethodSymbol::returnType);
+    } else if (expression instanceof Expression.Unary sign && sign.operator().equals("-")) {
+      return of(sign.operand(), at);
     }
     return expression instanceof Expression.Cast
             || expression instanceof Expression.This

@@ -22,8 +22,8 @@ final class UntypedReceivers {
   }
 
   /**
-   * Returns whether a call hands something to an object from generic code or from a lookup, or
-   * hands it an object of the project, as reflection does.
+   * Returns whether a call hands something to an object from generic code or from a lookup, or to a
+   * method that reflection has found.
    */
   private static boolean mayBeHandler(UnfollowedCall call, AbstractValue receiver) {
     String method = call.method();
@@ -34,9 +34,13 @@ final class UntypedReceivers {
         || (Syntax.isDropped(call.site(), call.frame())
             && !Guess.CONTAINER_METHOD.matches(method)
             && !Guess.CONTAINER_WRITE.matches(method)
-            && (!receiver.selection().equals(Selection.UNSEEN)
-                || call.arguments().stream()
-                    .anyMatch(argument -> call.state().projectTypeOf(argument).isPresent())));
+            && (isSelected(receiver) || method.equals("invoke")));
+  }
+
+  /** Returns false for the elements of a record's own lists, which are data. */
+  private static boolean isSelected(AbstractValue receiver) {
+    return !receiver.selection().equals(Selection.UNSEEN)
+        && !(receiver.selection().equals(Selection.EACH) && !receiver.sources().isEmpty());
   }
 
   /**

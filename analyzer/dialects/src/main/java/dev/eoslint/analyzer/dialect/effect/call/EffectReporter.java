@@ -6,7 +6,6 @@ import dev.eoslint.analyzer.dialect.effect.guard.DeclaredInboxes;
 import dev.eoslint.analyzer.dialect.effect.guard.GuardLedger;
 import dev.eoslint.analyzer.dialect.effect.guard.StoreLog;
 import dev.eoslint.analyzer.dialect.effect.guard.Write;
-import dev.eoslint.analyzer.dialect.effect.http.HttpRequests;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Assurances;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
 import dev.eoslint.analyzer.dialect.effect.idempotency.KafkaTransactions;
@@ -76,8 +75,11 @@ public final class EffectReporter implements CallObserver {
   /**
    * Says that {@code invocation} returns a publisher, which runs {@code draft} for each subscriber.
    * A write without one in view is not checked, since code that was not followed may subscribe.
+   *
+   * @param request describes the draft if it is an HTTP request
    */
-  public void awaitsSubscriber(Draft draft, Invocation invocation) {
+  public void awaitsSubscriber(
+      Draft draft, Supplier<WriteDescription> request, Invocation invocation) {
     Site site = invocation.site();
     takeOverReceiver(invocation);
     List<Site> begins = placement.transactionsThatRepeat(invocation);
@@ -89,7 +91,7 @@ public final class EffectReporter implements CallObserver {
     draft
         .deferred()
         .map(Draft.Deferred::write)
-        .or(() -> draft.verb().map(verb -> HttpRequests.describe(draft, invocation)))
+        .or(() -> draft.verb().map(verb -> request.get()))
         .filter(write -> write.operation() != WriteOperation.READ)
         .ifPresent(
             write ->

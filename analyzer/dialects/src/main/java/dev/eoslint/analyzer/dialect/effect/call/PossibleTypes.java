@@ -15,7 +15,6 @@ import dev.eoslint.analyzer.symbols.TypeSymbol;
 import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -35,7 +34,7 @@ final class PossibleTypes {
   private static final JavaType PLAIN = JavaType.library("java.lang.Object");
 
   private final IdleLibraryCalls library;
-  private final Map<Expression, List<JavaType>> known = new IdentityHashMap<>();
+  private final IdentityHashMap<Expression, List<JavaType>> known = new IdentityHashMap<>();
 
   PossibleTypes(IdleLibraryCalls library) {
     this.library = library;

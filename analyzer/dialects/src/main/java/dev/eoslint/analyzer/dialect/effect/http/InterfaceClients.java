@@ -155,7 +155,7 @@ public record InterfaceClients(
     JavaType type = method.returnType();
     if (isLazy(type)) {
       draft.family(draft.family().orElse("web-client"));
-      reporter.awaitsSubscriber(draft, invocation);
+      reporter.awaitsSubscriber(draft, () -> HttpRequests.describe(draft, invocation), invocation);
       return invocation
           .state()
           .reference(new LibraryObject(type, Optional.of(invocation.site()), draft.attributes()));

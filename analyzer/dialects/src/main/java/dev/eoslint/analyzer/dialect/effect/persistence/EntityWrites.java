@@ -495,7 +495,7 @@ public final class EntityWrites implements ThirdPartySemantics {
     Draft draft = Draft.empty();
     draft.call(call);
     draft.defer(target.kind(), write);
-    reporter.awaitsSubscriber(draft, invocation);
+    reporter.awaitsSubscriber(draft, () -> write, invocation);
     boolean mutiny =
         target.waits().get().startsWith("io.quarkus.") || target.waits().get().contains(".mutiny.");
     return new CallObjects(invocation).created(mutiny ? UNI : MONO, draft);
