@@ -77,8 +77,10 @@ public final class AutoCommitInTransactionalLoop implements Rule {
       }
     }
     for (AssumedPipeline pipeline : application.consuming().assumedPipelines()) {
-      turnedOn(pipeline.consumer(), application)
-          .forEach(setting -> problems.add(problem(setting, pipeline)));
+      if (!pipeline.mayBeUnused()) {
+        turnedOn(pipeline.consumer(), application)
+            .forEach(setting -> problems.add(problem(setting, pipeline)));
+      }
     }
     return problems;
   }

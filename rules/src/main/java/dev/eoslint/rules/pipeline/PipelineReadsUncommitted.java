@@ -79,7 +79,9 @@ public final class PipelineReadsUncommitted implements Rule {
     }
     for (AssumedPipeline pipeline : application.consuming().assumedPipelines()) {
       // A consumer of a topic that is known to be transactional has a rule of its own.
-      if (pipeline.consumer().topics().isEmpty() || inputs.first(pipeline.consumer()).isEmpty()) {
+      if (!pipeline.mayBeUnused()
+          && (pipeline.consumer().topics().isEmpty()
+              || inputs.first(pipeline.consumer()).isEmpty())) {
         Isolation.uncommitted(pipeline.consumer(), application)
             .map(isolation -> problem(isolation, pipeline))
             .forEach(problems::add);

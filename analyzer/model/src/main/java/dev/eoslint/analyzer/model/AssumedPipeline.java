@@ -6,5 +6,13 @@ package dev.eoslint.analyzer.model;
  * It supports no error and has no verdict.
  *
  * @param producer where the transactional id is set, or where the transaction begins
+ * @param mayBeUnused whether only a library's factory shows the consumer, and no listener of the
+ *     application is seen. Its settings then support no finding, and are not checked unless safe.
  */
-public record AssumedPipeline(Consumer consumer, Site producer) {}
+public record AssumedPipeline(Consumer consumer, Site producer, @Internal boolean mayBeUnused) {
+
+  /** Creates the pipeline of a consumer that the application itself declares. */
+  public AssumedPipeline(Consumer consumer, Site producer) {
+    this(consumer, producer, false);
+  }
+}

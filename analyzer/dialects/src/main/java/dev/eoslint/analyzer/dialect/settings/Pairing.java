@@ -60,20 +60,20 @@ final class Pairing {
       fillInFromOtherRoutes();
       return;
     }
+    List<ClientFact> factories =
+        facts.seen(ConsumerFactoryFact.class).stream().map(ConsumerFactoryFact::consumer).toList();
     Map<Site, ClientFact> candidates = new TreeMap<>();
     use.idle().forEach(consumer -> candidates.putIfAbsent(consumer.creation(), consumer));
     // Code that sends and creates no consumer is a producer, whatever settings were copied into it.
     if (!use.sends()) {
-      Stream.concat(
-              described.stream(),
-              facts.seen(ConsumerFactoryFact.class).stream()
-                  .map(ConsumerFactoryFact::consumer)
-                  .filter(factory -> !module.isInLibraryModule(factory.creation())))
+      Stream.concat(described.stream(), factories.stream())
           .forEach(consumer -> candidates.putIfAbsent(consumer.creation(), consumer));
     }
     List<ClientFact> consumers = List.copyOf(candidates.values());
     List<ClientFact> producers = facts.producers();
     for (ClientFact consumer : consumers) {
+      boolean mayBeUnused =
+          factories.contains(consumer) && module.isInLibraryModule(consumer.creation());
       idOf(consumer)
           .or(() -> producerBeside(consumer, consumers, producers).flatMap(Pairing::idOf))
           .ifPresent(
@@ -81,7 +81,7 @@ final class Pairing {
                 facts.addConsumer(consumer);
                 facts.see(
                     AssumedPipeline.class,
-                    model -> new AssumedPipeline(model.consumer(consumer), id));
+                    model -> new AssumedPipeline(model.consumer(consumer), id, mayBeUnused));
               });
     }
   }

@@ -75,6 +75,7 @@ public final class ContainersInCode implements LibrarySemantics {
     private List<Site> listeners = List.of();
     private boolean transactional;
     private boolean forReplies;
+    private boolean mayBeUnused;
     private Optional<ClientFact> producer = Optional.empty();
     private Optional<ClientFact> consumer = Optional.empty();
 
@@ -236,7 +237,7 @@ public final class ContainersInCode implements LibrarySemantics {
   /**
    * Adds a container for each transactional factory whose containers are made out of view: for
    * endpoints that code registers, or by a library. Beside annotated listeners, and without such
-   * code, a factory is just unused. So is one that a library module declares for all its users.
+   * code, a factory is just unused. One that a library module declares for all its users may be.
    */
   public void addUnseen(Engine engine) {
     SpringBeans beans = factories.beans();
@@ -248,12 +249,11 @@ public final class ContainersInCode implements LibrarySemantics {
       return;
     }
     for (SpringBeans.Bean bean : factories.ownFactories()) {
-      if (user.isEmpty() && module.isInLibraryModule(bean.site())) {
-        continue;
-      }
+
       facts.startExecution(Optional.empty());
       Execution at = Execution.start(bean.method().owner(), engine);
-      addUnseen(factories.boot().beanFactory().create(bean, at), bean.site(), at);
+      Draft draft = addUnseen(factories.boot().beanFactory().create(bean, at), bean.site(), at);
+      draft.mayBeUnused = user.isEmpty() && module.isInLibraryModule(bean.site());
     }
     if (user.isPresent()) {
       facts.startExecution(Optional.empty());
@@ -264,7 +264,7 @@ public final class ContainersInCode implements LibrarySemantics {
     }
   }
 
-  private void addUnseen(AbstractValue factory, Site site, Execution at) {
+  private Draft addUnseen(AbstractValue factory, Site site, Execution at) {
     Draft draft = madeBy(factory, List.of(), site, at);
     Optional<Site> source = draft.factory.map(ClientFact::creation);
     if (draft.transactional
@@ -274,6 +274,7 @@ public final class ContainersInCode implements LibrarySemantics {
                     seen.transactional && seen.factory.map(ClientFact::creation).equals(source))) {
       factory.onlyObject().ifPresent(id -> drafts.put(new Key(facts.execution(), id), draft));
     }
+    return draft;
   }
 
   /** The settings of a transactional container count even if no listener is seen to run in it. */
@@ -294,7 +295,8 @@ public final class ContainersInCode implements LibrarySemantics {
                     draft.producer.map(ClientFact::creation).or(() -> draft.creation).orElseThrow();
                 facts.see(
                     AssumedPipeline.class,
-                    model -> new AssumedPipeline(model.consumer(consumer), producer));
+                    model ->
+                        new AssumedPipeline(model.consumer(consumer), producer, draft.mayBeUnused));
               });
     }
   }
