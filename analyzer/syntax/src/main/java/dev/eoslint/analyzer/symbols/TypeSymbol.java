@@ -352,6 +352,10 @@ public final class TypeSymbol {
   }
 
   private Optional<FieldSymbol> findField(String name) {
+    // An enum constant hides the field of an interface, and has no symbol itself.
+    if (hasEnumConstant(name)) {
+      return Optional.empty();
+    }
     for (TypeSymbol symbol : lineage()) {
       Optional<Variable> field = symbol.declaration.field(name);
       if (field.isPresent()) {

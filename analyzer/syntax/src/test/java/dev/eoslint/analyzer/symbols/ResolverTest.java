@@ -64,6 +64,7 @@ final class ResolverTest {
         import static shop.Ids.*;
         class Till {
           Ids id;
+          interface Mode { Mode OPEN = Known.OPEN; enum Known implements Mode { OPEN } }
           static class Base { Long id; Base pick(Ids ids) { return this; } Ids pick(String text) { return null; } }
           Object all(Object any, String[] names) throws Exception {
             if (any == null) { String id = next(); id.length(); }
