@@ -69,13 +69,7 @@ record SpentSettings(JavaProject project, FactCollector facts) {
         || setup.stream().anyMatch(method.site()::contains)) {
       return false;
     } else if (SettingsMaps.returnsMap(method)) {
-      List<TypedExpression> results =
-          symbol
-              .owner()
-              .possibleUsersOf(method.name())
-              .flatMap(SpentSettings::callsIn)
-              .filter(call -> call.mayCall(symbol))
-              .toList();
+      List<TypedExpression> results = callsOf(symbol);
       return !results.isEmpty()
           && results.stream().allMatch(result -> isSpent(result, setup, depth + 1));
     }
@@ -85,6 +79,15 @@ record SpentSettings(JavaProject project, FactCollector facts) {
         .filter(code -> !(code instanceof Expression.Call call && Reporting.isReport(call.name())))
         .flatMap(code -> map.part(code).arguments())
         .anyMatch(argument -> isSame(argument, map));
+  }
+
+  private static List<TypedExpression> callsOf(MethodSymbol method) {
+    return method
+        .owner()
+        .possibleUsersOf(method.declaration().name())
+        .flatMap(SpentSettings::callsIn)
+        .filter(call -> call.mayCall(method))
+        .toList();
   }
 
   /** Returns whether an argument is the map, its variable, or a variable that starts with it. */
