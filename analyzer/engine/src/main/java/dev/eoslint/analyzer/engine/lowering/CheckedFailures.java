@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.engine.exception.CheckedExceptions;
 import dev.eoslint.analyzer.engine.exception.CheckedExceptions.Checked;
 import dev.eoslint.analyzer.engine.exception.Failures;
+import dev.eoslint.analyzer.engine.record.Recording;
 import dev.eoslint.analyzer.engine.record.Visit;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
@@ -110,7 +111,7 @@ final class CheckedFailures {
 
   private Optional<Step.Throws> failureOf(Expression code, MethodSymbol in, Scope scope) {
     // A method that was followed has failures of its own.
-    if (!targetsOf(code, scope).isEmpty()) {
+    if (!targetsOf(code, scope).isEmpty() || callsReferencedMethod(code, in, scope)) {
       return Optional.empty();
     }
     Optional<Checked> known = CheckedExceptions.of(code, in);
@@ -122,6 +123,23 @@ final class CheckedFailures {
         .map(
             declared ->
                 new Step.Throws(declared.lineage(), isOnlySourceOf(declared, code, in, scope)));
+  }
+
+  /** Returns whether a call on a functional interface only runs methods that were followed. */
+  private boolean callsReferencedMethod(Expression code, MethodSymbol in, Scope scope) {
+    List<Visit.Run> ran = visitOf(code, scope).map(Visit::ran).orElseGet(List::of);
+    return !ran.isEmpty()
+        && stepOf(code, scope).isEmpty()
+        && in.part(code).callees().all(callee -> callee.declaration().body().isEmpty())
+        && ran.stream().map(Visit.Run::code).allMatch(this::isFollowedReference);
+  }
+
+  private boolean isFollowedReference(Recording.Root function) {
+    return session
+        .recording
+        .visit(function.site(), function.name(), function.frame().path())
+        .filter(visit -> !visit.entered().isEmpty())
+        .isPresent();
   }
 
   /** Returns whether no other call can explain why a method declares this specific exception. */
