@@ -45,8 +45,9 @@ public record Selection(Kind kind, Optional<String> beanName) {
   }
 
   /**
-   * Returns this selection after a test of the value that could not be computed. A test only
-   * selects among the elements of a collection; any other value was selected before.
+   * Returns the selection after a branch on a condition that could not be computed, such as {@code
+   * handler.supports(command)}. It changes only for an element of a collection, since a condition
+   * on any other value does not choose among objects.
    */
   public Selection tested(boolean outcome, boolean dependsOnRecord) {
     if (dependsOnRecord && (kind == Kind.EACH || isTested())) {
@@ -55,7 +56,10 @@ public record Selection(Kind kind, Optional<String> beanName) {
     return kind == Kind.EACH ? new Selection(outcome ? Kind.PASSED_TEST : Kind.FAILED_TEST) : this;
   }
 
-  /** Returns the selection of an element of a collection that was selected like this. */
+  /**
+   * Returns the selection of an element, given that of its collection. The elements of a collection
+   * that was looked up by a key are as doubtful as the key; otherwise each one is used.
+   */
   public Selection ofElement() {
     return kind == Kind.UNSEEN || kind == Kind.BY_BRANCH || beanName.isPresent() ? EACH : this;
   }

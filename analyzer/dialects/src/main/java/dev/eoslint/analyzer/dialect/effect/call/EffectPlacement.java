@@ -52,7 +52,10 @@ public final class EffectPlacement {
     return facts.trace().consumes();
   }
 
-  /** Returns the begins of the transactions around a call, or of those before its task. */
+  /**
+   * Returns where the Kafka transactions begin whose retry repeats a call. For a call on another
+   * thread, those are the transactions that the run had opened before it handed the work off.
+   */
   List<Site> transactionsThatRepeat(Invocation call) {
     List<Site> around = KafkaTransactions.beginsAround(call.state(), call.frame());
     return !around.isEmpty() || call.frame().detachments() == 0

@@ -106,7 +106,7 @@ final class WrittenEntity {
         && !id.changesOnRetry();
   }
 
-  /** Returns whether a retry has another id, or leaves it to the store again. */
+  /** Returns whether a retry saves the object under a new id, from the code or from the store. */
   boolean getsNewIdentifier() {
     return mapping.identifier() != EntityMapping.Identifier.UNKNOWN
         && (identifier().changesOnRetry()
