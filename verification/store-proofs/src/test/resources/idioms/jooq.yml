@@ -114,3 +114,22 @@ idioms:
       the outcome: |-
         (dsl.execute("UPDATE wallets SET status = 'PAID' WHERE id = ? AND status = 'NEW'", event.account()) > 0 ? "PAID" : "REFUSED")
       send the outcome: kafka.send("out", outcome);
+  exception-of-spring-caught:
+    retry: harmless
+    manager: ''
+    code: |
+      try {
+        dsl.execute("INSERT INTO parcels (id) VALUES (?)", event.eventId());
+      } catch (DuplicateKeyException known) {
+        System.out.println("Known.");
+      }
+  own-exception-caught:
+    retry: fails
+    throws: DuplicateKeyException
+    manager: ''
+    code: |
+      try {
+        dsl.execute("INSERT INTO parcels (id) VALUES (?)", event.eventId());
+      } catch (org.jooq.exception.IntegrityConstraintViolationException known) {
+        System.out.println("Known.");
+      }

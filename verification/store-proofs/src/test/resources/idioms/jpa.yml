@@ -31,6 +31,7 @@ imports: |
   org.springframework.data.jpa.repository.Modifying
   org.springframework.data.jpa.repository.Query
   org.springframework.orm.jpa.JpaTransactionManager
+  org.springframework.stereotype.Repository
   org.springframework.transaction.PlatformTransactionManager
   org.springframework.transaction.UnexpectedRollbackException
   org.springframework.transaction.interceptor.TransactionAspectSupport
@@ -46,6 +47,8 @@ fields:
   cartons: Cartons
   processedEvents: ProcessedEvents
   desk: Desk
+  till: Till
+  archive: Archive
   entities: EntityManager
   transactionManager: PlatformTransactionManager
 types:
@@ -175,6 +178,28 @@ types:
       int insert(String id);
       @Modifying @Query(value = "INSERT INTO processed_events (id) VALUES (:id) ON CONFLICT (id) DO UPDATE SET outcome = NULL", nativeQuery = true)
       int upsert(String id);
+    }
+  Till: |
+    @Component
+    public class Till {
+      @Autowired EntityManager entities;
+
+      @Transactional("transactionManager")
+      public void store(Event event) {
+        entities.persist(new Receipt(event.eventId()));
+        entities.flush();
+      }
+    }
+  Archive: |
+    @Repository
+    public class Archive {
+      @Autowired EntityManager entities;
+
+      @Transactional("transactionManager")
+      public void store(Event event) {
+        entities.persist(new Receipt(event.eventId()));
+        entities.flush();
+      }
     }
   Desk: |
     @Component
@@ -405,6 +430,74 @@ idioms:
       try {
         receipts.saveAndFlush(new Receipt(event.eventId()));
       } catch (Exception known) {
+        System.out.println("Known.");
+      }
+  exception-of-hibernate-caught-at-repository:
+    retry: fails
+    throws: DataIntegrityViolationException
+    manager: ''
+    code: |
+      try {
+        receipts.save(new Receipt(event.eventId()));
+      } catch (org.hibernate.exception.ConstraintViolationException known) {
+        System.out.println("Known.");
+      }
+  exception-of-jpa-caught-at-repository:
+    retry: fails
+    throws: DataIntegrityViolationException
+    manager: ''
+    code: |
+      try {
+        receipts.save(new Receipt(event.eventId()));
+      } catch (PersistenceException known) {
+        System.out.println("Known.");
+      }
+  exception-of-hibernate-caught-at-entity-manager:
+    retry: harmless
+    manager: ''
+    code: |
+      try {
+        till.store(event);
+      } catch (org.hibernate.exception.ConstraintViolationException known) {
+        System.out.println("Known.");
+      }
+  exception-for-managed-entity-caught-at-entity-manager:
+    retry: fails
+    throws: ConstraintViolationException
+    manager: ''
+    code: |
+      try {
+        till.store(event);
+      } catch (jakarta.persistence.EntityExistsException known) {
+        System.out.println("Known.");
+      }
+  exception-of-spring-caught-at-entity-manager:
+    retry: fails
+    throws: ConstraintViolationException
+    manager: ''
+    code: |
+      try {
+        till.store(event);
+      } catch (DataIntegrityViolationException known) {
+        System.out.println("Known.");
+      }
+  translated-exception-caught:
+    retry: harmless
+    manager: ''
+    code: |
+      try {
+        archive.store(event);
+      } catch (DataIntegrityViolationException known) {
+        System.out.println("Known.");
+      }
+  untranslated-exception-caught-outside-repository:
+    retry: fails
+    throws: DataIntegrityViolationException
+    manager: ''
+    code: |
+      try {
+        archive.store(event);
+      } catch (org.hibernate.exception.ConstraintViolationException known) {
         System.out.println("Known.");
       }
   violation-of-persist-caught-inside:

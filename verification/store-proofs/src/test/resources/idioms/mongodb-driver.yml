@@ -6,6 +6,7 @@ imports: |
   com.mongodb.MongoWriteException
   com.mongodb.client.MongoClient
   com.mongodb.client.model.Filters
+  com.mongodb.client.model.FindOneAndUpdateOptions
   com.mongodb.client.model.ReplaceOptions
   com.mongodb.client.model.UpdateOptions
   com.mongodb.client.model.Updates
@@ -39,6 +40,27 @@ idioms:
         client.getDatabase("proof").getCollection("wallets")
             .insertOne(new Document("_id", event.eventId()));
       } catch (DuplicateKeyException known) {
+        System.out.println("Known.");
+      }
+  exception-of-old-driver-caught:
+    retry: fails
+    throws: MongoWriteException
+    code: |
+      try {
+        client.getDatabase("proof").getCollection("wallets")
+            .insertOne(new Document("_id", event.eventId()));
+      } catch (com.mongodb.DuplicateKeyException known) {
+        System.out.println("Known.");
+      }
+  exception-of-single-write-caught-at-command:
+    retry: fails
+    throws: MongoCommandException
+    code: |
+      try {
+        client.getDatabase("proof").getCollection("wallets")
+            .findOneAndUpdate(Filters.and(Filters.eq("_id", event.account()), Filters.ne("seen", event.eventId())),
+                Updates.addToSet("seen", event.eventId()), new FindOneAndUpdateOptions().upsert(true));
+      } catch (MongoWriteException known) {
         System.out.println("Known.");
       }
   guarded-upsert:

@@ -129,6 +129,24 @@ idioms:
       } catch (DuplicateKeyException known) {
         System.out.println("Known.");
       }
+  namesake-in-driver-caught:
+    retry: fails
+    throws: DuplicateKeyException
+    code: |
+      try {
+        parcels.insert(new Parcel(event.eventId(), event.amount()));
+      } catch (com.mongodb.DuplicateKeyException known) {
+        System.out.println("Known.");
+      }
+  exception-of-driver-caught:
+    retry: fails
+    throws: DuplicateKeyException
+    code: |
+      try {
+        parcels.insert(new Parcel(event.eventId(), event.amount()));
+      } catch (com.mongodb.MongoException known) {
+        System.out.println("Known.");
+      }
   violation-caught-inside-transaction:
     retry: fails
     throws: TransactionSystemException

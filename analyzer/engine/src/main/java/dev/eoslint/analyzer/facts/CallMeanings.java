@@ -29,6 +29,7 @@ public final class CallMeanings {
   private final Set<Place> untracedKeys = new LinkedHashSet<>();
   private final Set<Site> partlyChanged = new LinkedHashSet<>();
   private final Map<Place, UncheckedInsert> uncheckedInserts = new HashMap<>();
+  private final Map<Place, Rejection> rejections = new HashMap<>();
   private final Set<Site> lostIds = new HashSet<>();
   private final Set<Place> unplaced = new HashSet<>();
   private final Set<Site> managed = new HashSet<>();
@@ -115,6 +116,15 @@ public final class CallMeanings {
 
   public boolean hasLostId(Site save) {
     return lostIds.contains(save);
+  }
+
+  public void rejects(Place insert, Rejection how) {
+    rejections.put(insert, how);
+  }
+
+  /** Returns how the client at {@code insert} rejects a duplicate key, if that is known. */
+  public Optional<Rejection> rejectionAt(Place insert) {
+    return Optional.ofNullable(rejections.get(insert));
   }
 
   public void insertsUnchecked(Place place, UncheckedInsert insert) {

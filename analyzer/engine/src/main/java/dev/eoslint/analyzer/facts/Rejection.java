@@ -1,17 +1,18 @@
 package dev.eoslint.analyzer.facts;
 
-import java.util.Set;
+import dev.eoslint.analyzer.knowledge.library.DuplicateKeyFailure;
+import java.util.List;
 
 /**
  * How a client and its store reject a duplicate key.
  *
- * @param missedBy simple names of exceptions that stand for a duplicate elsewhere, and whose
- *     handlers do not catch this one
+ * @param caughtAs the classes whose handlers catch the exception, as {@code Exceptions} names them
  */
-public record Rejection(Set<String> missedBy, Aftermath aftermath) {
+public record Rejection(List<String> caughtAs, Aftermath aftermath) {
 
   /** Any handler for a duplicate ends the failure. */
-  public static final Rejection PLAIN = new Rejection(Set.of(), Aftermath.NONE);
+  public static final Rejection PLAIN =
+      new Rejection(DuplicateKeyFailure.ofAnyClient(), Aftermath.NONE);
 
   /** What becomes of an open database transaction, even if the exception is caught. */
   public enum Aftermath {

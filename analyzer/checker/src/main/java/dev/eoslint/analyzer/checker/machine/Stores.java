@@ -23,7 +23,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /**
  * Simulates calls to systems outside Kafka, such as databases and HTTP services. It injects their
@@ -335,7 +334,7 @@ final class Stores {
     if (write.change() == Change.INSERT_UNIQUE || write.change() == Change.PUT) {
       Insertion insertion = Insertion.of(step, columns);
       if (write.change() == Change.INSERT_UNIQUE) {
-        rejectDuplicate(insertion, key, operands, state);
+        rejectDuplicate(write, insertion, key, operands, state);
       }
       insertions.add(insertion);
     }
@@ -355,7 +354,8 @@ final class Stores {
   }
 
   /** Two inserts of one delivery are of different rows, or no delivery could ever succeed. */
-  private void rejectDuplicate(Insertion insertion, Durable.Key key, Data operands, Durable state) {
+  private void rejectDuplicate(
+      Step.Write write, Insertion insertion, Durable.Key key, Data operands, Durable state) {
     Set<Insertion> siblings = insertedInDelivery.computeIfAbsent(key, first -> new HashSet<>());
     siblings.add(insertion);
     Predicate<Row> sameRow =
@@ -369,7 +369,7 @@ final class Stores {
             key.store(), operands.withRecords(1 << key.record()), insertion.call(), state, sameRow)
         .filter(row -> row.change() != Change.DELETE)
         .isPresent()) {
-      throw new Thrown(duplicateKey(insertion.call()));
+      throw new Thrown(new Failure(write.ifDuplicate(), Val.NULL));
     }
   }
 
@@ -378,28 +378,5 @@ final class Stores {
     guardedInDelivery.clear();
     deletedInDelivery.clear();
     insertedInDelivery.keySet().removeIf(key -> (records & (1 << key.record())) != 0);
-  }
-
-  /**
-   * Returns a duplicate-key exception that matches the class of every library, since a handler
-   * names only that of the library it calls.
-   */
-  private static Failure duplicateKey(Step step) {
-    List<String> types =
-        new ArrayList<>(
-            List.of(
-                "MongoWriteException",
-                "ConditionalCheckFailedException",
-                "DocumentExistsException",
-                "IntegrityConstraintViolationException",
-                "R2dbcDataIntegrityViolationException"));
-    boolean jdbc =
-        step.action() instanceof Step.Access access && access.failures().contains("SQLException");
-    (jdbc
-            ? Stream.of("SQLIntegrityConstraintViolationException")
-            : Stream.of(
-                "DuplicateKeyException", "EntityExistsException", "ConstraintViolationException"))
-        .forEach(type -> types.addAll(Exceptions.lineage(type)));
-    return new Failure(types, Val.NULL);
   }
 }

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.checker.program;
 
+import dev.eoslint.analyzer.knowledge.library.DuplicateKeyFailure;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Site;
 import java.util.List;
@@ -266,8 +267,21 @@ public record Step(Site site, List<CallStep> path, String name, boolean lazy, Ac
    * A change of a store.
    *
    * @param bySetter whether dirty checking makes it, so that it needs a loaded entity
+   * @param ifDuplicate the classes of the exception that it throws for a duplicate key
    */
-  public record Write(String store, Change change, boolean bySetter, WriteDetails details) {
+  public record Write(
+      String store,
+      Change change,
+      boolean bySetter,
+      WriteDetails details,
+      List<String> ifDuplicate) {
+
+    private static final List<String> OF_ANY_CLIENT = DuplicateKeyFailure.ofAnyClient();
+
+    /** Creates a write whose client is not known. */
+    public Write(String store, Change change, boolean bySetter, WriteDetails details) {
+      this(store, change, bySetter, details, OF_ANY_CLIENT);
+    }
 
     /** Creates a write that an explicit call makes, and not dirty checking. */
     public Write(String store, Change change) {
@@ -276,7 +290,11 @@ public record Step(Site site, List<CallStep> path, String name, boolean lazy, Ac
 
     /** Returns the same write as another kind of change. */
     public Write as(Change other) {
-      return new Write(store, other, bySetter, details);
+      return new Write(store, other, bySetter, details, ifDuplicate);
+    }
+
+    public Write throwingIfDuplicate(List<String> classes) {
+      return new Write(store, change, bySetter, details, classes);
     }
   }
 

@@ -21,7 +21,13 @@ public final class Exceptions {
           "java.util.concurrent.TimeoutException",
           FUTURE_TIMEOUT,
           "org.apache.kafka.connect.errors.ConnectException",
-          "KafkaConnectException");
+          "KafkaConnectException",
+          "com.mongodb.DuplicateKeyException",
+          "com.mongodb.DuplicateKeyException",
+          "jakarta.validation.ConstraintViolationException",
+          "jakarta.validation.ConstraintViolationException",
+          "javax.validation.ConstraintViolationException",
+          "javax.validation.ConstraintViolationException");
 
   /** The simple name of the super class, by the listed name of a class. */
   private static final Map<String, String> LISTED =

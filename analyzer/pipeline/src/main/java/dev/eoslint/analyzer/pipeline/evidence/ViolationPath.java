@@ -12,8 +12,6 @@ import dev.eoslint.analyzer.facts.Rejection.Aftermath;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
-import dev.eoslint.analyzer.ir.TypeName;
-import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.knowledge.library.Exceptions;
 import dev.eoslint.analyzer.model.FailureDomain;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
@@ -38,11 +36,8 @@ import java.util.stream.Stream;
  */
 final class ViolationPath {
 
-  private static final Set<String> HANDLERS = ApiTables.names("violation-handlers");
-
   private final FlowCode code;
   private final Event insert;
-  private final Rejection rejection;
 
   /** Tells which handlers catch the exception under way; empty once one has ended it. */
   private Optional<Predicate<String>> thrown;
@@ -54,13 +49,9 @@ final class ViolationPath {
   ViolationPath(FlowCode code, Event insert, Rejection rejection) {
     this.code = code;
     this.insert = insert;
-    this.rejection = rejection;
+
     this.aftermath = rejection.aftermath();
-    this.thrown =
-        Optional.of(
-            name ->
-                (HANDLERS.contains(name) || Failures.isOfDuplicate(name))
-                    && !rejection.missedBy().contains(name));
+    this.thrown = Optional.of(rejection.caughtAs()::contains);
     List<Layer> layers = new Surroundings(code, insert).outward();
     for (int index = 0; index < layers.size(); index++) {
       Layer layer = layers.get(index);
@@ -100,10 +91,14 @@ final class ViolationPath {
     Statement.Try attempt = layer.statement();
 
     for (Statement.Catch handler : attempt.handlers()) {
-      List<String> names = handler.types().stream().map(TypeName::simpleName).toList();
+      List<String> names =
+          handler.types().stream()
+              .map(layer.method().owner()::resolve)
+              .map(type -> Exceptions.nameOf(type.name()))
+              .toList();
       if (names.stream().noneMatch(catches)) {
         names.stream()
-            .filter(rejection.missedBy()::contains)
+            .filter(ViolationPath::standsForDuplicate)
             .findFirst()
             .ifPresent(name -> blame(handler, "this client throws no %s for it".formatted(name)));
         continue;
@@ -126,6 +121,10 @@ final class ViolationPath {
       }
       return;
     }
+  }
+
+  private static boolean standsForDuplicate(String exception) {
+    return Failures.isOfDuplicate(exception) || Rejection.PLAIN.caughtAs().contains(exception);
   }
 
   /**

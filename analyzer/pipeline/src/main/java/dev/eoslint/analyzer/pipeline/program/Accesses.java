@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.facts.CallMeanings;
 import dev.eoslint.analyzer.facts.CallMeanings.Place;
 import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.facts.LibraryCalls.Call;
+import dev.eoslint.analyzer.facts.Rejection;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.Effect.Basis;
@@ -122,6 +123,8 @@ public final class Accesses {
       write =
           write.map(known -> known.change() == Change.INSERT_UNIQUE ? known.as(Change.PUT) : known);
     }
+    List<String> ifDuplicate = meanings.rejectionAt(place).orElse(Rejection.PLAIN).caughtAs();
+    write = write.map(known -> known.throwingIfDuplicate(ifDuplicate));
     String name = effect.map(Effect::call).or(() -> call.map(Call::name)).orElse("the setter");
     Set<String> handled =
         event

@@ -8,7 +8,6 @@ import dev.eoslint.analyzer.facts.Rejection.Aftermath;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -24,10 +23,6 @@ public enum StoreClient {
   MONGODB,
   CASSANDRA,
   OTHER;
-
-  private static final String DUPLICATE = "DuplicateKeyException";
-  private static final String INTEGRITY = "DataIntegrityViolationException";
-  private static final String OF_JDBC = "SQLIntegrityConstraintViolationException";
 
   /** Returns the client of a call to a store without SQL. */
   public static StoreClient ofDocuments(Invocation call) {
@@ -61,29 +56,8 @@ public enum StoreClient {
 
   /** Returns what a write through this client meets if a unique key has its value already. */
   public SecondRun.Conflict conflict(SecondRun.OtherKey key, Invocation write) {
-    return DuplicateKeys.conflict(key, new Rejection(missedBy(write), aftermath(write)), write);
-  }
-
-  private Set<String> missedBy(Invocation write) {
-    return switch (this) {
-      case SQL -> StoreSetup.shows(StoreSetup::isPostgresql, write) ? Set.of(OF_JDBC) : Set.of();
-      case HIBERNATE -> Set.of(DUPLICATE);
-      case DATA_JDBC ->
-          StoreSetup.shows(StoreSetup::wrapsFailedSave, write)
-              ? Set.of(DUPLICATE, INTEGRITY, "DataAccessException")
-              : Set.of();
-      case MONGODB ->
-          !write.typeName().startsWith("com.mongodb.")
-              ? Set.of("MongoWriteException")
-              : isTranslated(write) ? Set.of() : Set.of(DUPLICATE, INTEGRITY);
-      case CASSANDRA, OTHER -> Set.of();
-    };
-  }
-
-  /** Spring translates the exceptions that leave a class with {@code @Repository}. */
-  private static boolean isTranslated(Invocation write) {
-    return write.frame().entered().stream()
-        .anyMatch(method -> method.owner().declaration().annotation("Repository").isPresent());
+    return DuplicateKeys.conflict(
+        key, new Rejection(new DuplicateKeyFailures(write).of(this), aftermath(write)), write);
   }
 
   /** Returns whether a failed {@code write} marks the transaction around it for rollback. */

@@ -72,6 +72,21 @@ public final class StoreSetup implements CallObserver {
     return boot().filter(version -> version.major() < 4).isPresent();
   }
 
+  /** Spring Boot's {@code DSLContext} throws Spring's exceptions, and one built by hand jOOQ's. */
+  boolean translatesJooq() {
+    return boot().isPresent() && !module.project().mentions("using", "DefaultDSLContext");
+  }
+
+  /** Hibernate 5 wraps its own exceptions in those of JPA. */
+  boolean hasHibernate5() {
+    return boot().filter(version -> version.major() < 3).isPresent();
+  }
+
+  /** Without a flush, Hibernate inserts early only to get an id from the database. */
+  boolean insertsOnlyAtCommit() {
+    return boot().isPresent() && !module.project().mentions("GeneratedValue", "StatelessSession");
+  }
+
   /** By default, MySQL's driver counts the rows that a statement matches. */
   public boolean countsChangedRows() {
     return sets(LibraryName.AFFECTED_ROWS_SETTING);

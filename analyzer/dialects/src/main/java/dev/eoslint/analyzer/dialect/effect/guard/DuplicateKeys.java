@@ -12,11 +12,14 @@ import dev.eoslint.analyzer.facts.Rejection;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
+import dev.eoslint.analyzer.knowledge.library.Exceptions;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import dev.eoslint.analyzer.symbols.TypedExpression;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The exceptions by which stores reject a duplicate, and the handlers that catch them. */
@@ -32,8 +35,26 @@ public final class DuplicateKeys {
     return LibraryName.DUPLICATE_KEY_EXCEPTION.matches(qualifiedName);
   }
 
+  /**
+   * Returns whether a handler around {@code write} names a duplicate key. That shows that the store
+   * has one, even if this client throws another exception for it.
+   */
   public static boolean areCaught(Invocation write) {
-    return caught(write).isPresent();
+    return caught(write, any -> true).isPresent();
+  }
+
+  /** Returns whether such a handler catches what the client of {@code write} throws. */
+  static boolean areTaken(Invocation write) {
+    return taken(write).isPresent();
+  }
+
+  /** Returns whether a statement around a call has a handler for some client's duplicate key. */
+  public static boolean expectsFailure(CallStack.Enclosing level) {
+    return level.statement() instanceof Statement.Try attempt
+        && attempt.body().site().contains(level.call())
+        && attempt.handlers().stream()
+            .flatMap(handler -> handler.types().stream())
+            .anyMatch(type -> Rejection.PLAIN.caughtAs().contains(type.simpleName()));
   }
 
   /** Returns what {@code write} meets if a unique key has its value already. */
@@ -50,12 +71,18 @@ public final class DuplicateKeys {
     AbstractValue inserted = Checks.labelled(claim, AbstractValue.opaque(), insert);
     State rejected = insert.state().fork();
     insert.engine().decided(insert.site(), inserted, false, rejected);
-    insert.engine().raise(new Engine.Raised(caught(insert).orElseThrow(), true, rejected));
+    insert.engine().raise(new Engine.Raised(taken(insert).orElseThrow(), true, rejected));
     insert.engine().decided(insert.site(), inserted, true, insert.state());
   }
 
-  private static Optional<String> caught(Invocation write) {
+  private static Optional<String> taken(Invocation write) {
+    List<String> classes = StoreLog.rejectionOf(write).caughtAs();
+    return caught(write, name -> classes.contains(Exceptions.nameOf(name)));
+  }
+
+  private static Optional<String> caught(Invocation write, Predicate<String> fits) {
     return write.frame().handled().stream()
+        .filter(fits)
         .filter(LibraryName.DUPLICATE_KEY_EXCEPTION::matches)
         .min(String::compareTo)
         .or(

@@ -192,7 +192,7 @@ public final class GuardLedger {
 
   private void rejectsRetry(Write write, String call, Invocation insert) {
     Store store = write.store();
-    if (DuplicateKeys.areCaught(insert)) {
+    if (DuplicateKeys.areTaken(insert)) {
       DuplicateKeys.branch(Check.of(Check.Kind.CLAIM, call, store, insert), insert);
       return;
     } else if (Checks.guardsOf(insert).stream()

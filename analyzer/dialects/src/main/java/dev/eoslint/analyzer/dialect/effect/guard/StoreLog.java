@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.facts.CallMeanings;
 import dev.eoslint.analyzer.facts.CallMeanings.Place;
 import dev.eoslint.analyzer.facts.CallMeanings.UnsavedChange;
 import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.facts.Rejection;
 import dev.eoslint.analyzer.facts.SynchronizedTransactions;
 import dev.eoslint.analyzer.facts.TransactionBoundary;
 import dev.eoslint.analyzer.knowledge.names.Guess;
@@ -142,6 +143,19 @@ public final class StoreLog implements CallObserver {
   /** Says that a failure of {@code write} keeps its transaction from committing. */
   public static void marksRollbackOnly(Invocation write) {
     tell(CallMeanings::marksRollbackOnly, write);
+  }
+
+  static void rejects(Rejection how, Invocation insert) {
+    tell((meanings, place) -> meanings.rejects(place, how), insert);
+  }
+
+  /** Returns how a duplicate of {@code insert} fails, as far as its client is known. */
+  static Rejection rejectionOf(Invocation insert) {
+    Place place = Place.of(insert.site(), insert.frame());
+    return insert.engine().semantics(StoreLog.class).stream()
+        .flatMap(log -> log.facts.trace().meanings().rejectionAt(place).stream())
+        .findFirst()
+        .orElse(Rejection.PLAIN);
   }
 
   static void insertsUnchecked(CallMeanings.UncheckedInsert how, Invocation insert) {

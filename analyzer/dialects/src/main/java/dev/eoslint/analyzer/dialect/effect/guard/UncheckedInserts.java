@@ -21,6 +21,7 @@ public final class UncheckedInserts {
    */
   public static void note(
       Rejection rejection, Store table, List<String> columns, Invocation insert) {
+    StoreLog.rejects(rejection, insert);
     if (KafkaTransactions.surround(insert)) {
       boolean afterLookup =
           Checks.made(insert.state()).stream()
