@@ -120,6 +120,10 @@ public record EffectFixes(KafkaApplication application, boolean commitsOffsets) 
   }
 
   Advice ofRejectedInsert(Effect insert) {
+    if (insert.evidence().stream()
+        .anyMatch(each -> each.kind() == IdempotencyEvidence.Kind.QUEUED_DELETE)) {
+      return Advice.of("Call flush() between the delete and the insert.");
+    }
     return insert.kind().domain() == FailureDomain.RELATIONAL_DATABASE
         ? of(insert)
         : Advice.of(

@@ -82,7 +82,10 @@ public record TransactionalEffects(RepeatedEffects wording) {
    * it.
    */
   private Problem rejectedRetry(Effect insert) {
-    String why = wording.cause() + ", so each retry violates the unique key";
+    Optional<IdempotencyEvidence> delete = first(Kind.QUEUED_DELETE, insert);
+    String why =
+        delete.map(IdempotencyEvidence::description).orElseGet(wording::cause)
+            + ", so each retry violates the unique key";
     Optional<IdempotencyEvidence> handler = first(Kind.FUTILE_HANDLER, insert);
     Optional<IdempotencyEvidence> lost = first(Kind.BLOCKED_WORK, insert);
     Problem problem =
@@ -96,10 +99,11 @@ public record TransactionalEffects(RepeatedEffects wording) {
                     + handler
                         .map(it -> " " + RepeatedEffects.capitalised(it.description()) + ".")
                         .orElse(""));
+
     return RepeatedEffects.explained(
         lost.isPresent() ? problem : problem.withSeverity(Severity.INFO),
         insert,
-        Stream.concat(lost.stream(), handler.stream()).toList());
+        Stream.of(lost, handler, delete).flatMap(Optional::stream).toList());
   }
 
   /** Other code may have made the row, so only a lookup that has missed it makes this a warning. */

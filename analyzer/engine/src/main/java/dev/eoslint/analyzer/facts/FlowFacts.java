@@ -146,6 +146,7 @@ public final class FlowFacts {
                             .filter(
                                 each ->
                                     each.accepted()
+                                        || each.kind() == IdempotencyEvidence.Kind.QUEUED_DELETE
                                         || each.kind() == IdempotencyEvidence.Kind.MISSING_ROW),
                         shown.getValue().stream())
                     .distinct()

@@ -91,6 +91,9 @@ public record IdempotencyEvidence(
     /** Never accepted: a retry fails on a unique key in spite of the handler at the site. */
     FUTILE_HANDLER,
     /** Never accepted: the write only updates, and the lookup at the site has found no row. */
-    MISSING_ROW
+    MISSING_ROW,
+    /** Never accepted: the delete at the site runs only after the insert that it makes room for. */
+    @Internal
+    QUEUED_DELETE
   }
 }

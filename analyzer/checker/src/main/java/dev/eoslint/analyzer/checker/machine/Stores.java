@@ -334,7 +334,8 @@ final class Stores {
     if (write.change() == Change.INSERT_UNIQUE || write.change() == Change.PUT) {
       Insertion insertion = Insertion.of(step, columns);
       if (write.change() == Change.INSERT_UNIQUE) {
-        rejectDuplicate(write, insertion, key, operands, state);
+        Durable met = write.details().overtakesDeletes() ? machine.durable : state;
+        rejectDuplicate(write, insertion, key, operands, met);
       }
       insertions.add(insertion);
     }

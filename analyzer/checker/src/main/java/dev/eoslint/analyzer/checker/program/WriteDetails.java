@@ -12,12 +12,14 @@ import java.util.Optional;
  * @param answers what each accessor of its result says in a retry; {@link #RESULT} is the key of a
  *     result that is used as it is
  * @param ifMissing the exception that it throws if its row is gone
+ * @param overtakesDeletes whether it inserts before the earlier deletes of its transaction have run
  */
 public record WriteDetails(
     Map<String, Optional<String>> columns,
     Map<String, Answer> answers,
     Optional<String> ifMissing,
-    Placeholders placeholders) {
+    Placeholders placeholders,
+    boolean overtakesDeletes) {
 
   public static final String RESULT = "";
 
@@ -26,7 +28,8 @@ public record WriteDetails(
 
   /** The details of a write that returns nothing new in a retry. */
   public static final WriteDetails NONE =
-      new WriteDetails(Map.of(), Map.of(RESULT, Answer.SAME), Optional.empty(), Placeholders.NONE);
+      new WriteDetails(
+          Map.of(), Map.of(RESULT, Answer.SAME), Optional.empty(), Placeholders.NONE, false);
 
   /** What the result of a write says when it runs again. */
   public enum Answer {
@@ -48,11 +51,11 @@ public record WriteDetails(
   }
 
   public WriteDetails setting(Map<String, Optional<String>> assigned) {
-    return new WriteDetails(assigned, answers, ifMissing, placeholders);
+    return new WriteDetails(assigned, answers, ifMissing, placeholders, overtakesDeletes);
   }
 
   public WriteDetails answering(Map<String, Answer> byAccessor) {
-    return new WriteDetails(columns, byAccessor, ifMissing, placeholders);
+    return new WriteDetails(columns, byAccessor, ifMissing, placeholders, overtakesDeletes);
   }
 
   public WriteDetails answering(Answer result) {
@@ -60,10 +63,15 @@ public record WriteDetails(
   }
 
   public WriteDetails throwingIfMissing(String exception) {
-    return new WriteDetails(columns, answers, Optional.of(exception), placeholders);
+    return new WriteDetails(
+        columns, answers, Optional.of(exception), placeholders, overtakesDeletes);
   }
 
   public WriteDetails binding(Placeholders parameters) {
-    return new WriteDetails(columns, answers, ifMissing, parameters);
+    return new WriteDetails(columns, answers, ifMissing, parameters, overtakesDeletes);
+  }
+
+  public WriteDetails overtakingDeletes() {
+    return new WriteDetails(columns, answers, ifMissing, placeholders, true);
   }
 }

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.checker.program.WriteDetails.Answer;
 import dev.eoslint.analyzer.dialect.effect.guard.Check;
 import dev.eoslint.analyzer.dialect.effect.guard.Checks;
 import dev.eoslint.analyzer.dialect.effect.guard.DuplicateKeys;
+import dev.eoslint.analyzer.dialect.effect.guard.Replacements;
 import dev.eoslint.analyzer.dialect.effect.guard.Store;
 import dev.eoslint.analyzer.dialect.effect.guard.StoreLog;
 import dev.eoslint.analyzer.dialect.effect.guard.StoredConstants;
@@ -98,6 +99,10 @@ public record StoreAccess(
           draft.has(Draft.Mark.MOVES)
               ? outcome.details().throwingIfMissing("RedisSystemException")
               : outcome.details();
+      if (writeKind(judged) == Write.Kind.DELETE) {
+        Replacements.addDeletion(
+            store(), outcome.call(), List.of(), Replacements.Removal.AT_ONCE, invocation);
+      }
       reporter.writes(
           Write.of(store(), writeKind(judged)).with(details), outcome.call(), invocation);
     }

@@ -97,8 +97,6 @@ public final class GuardLedger {
     State state = invocation.state();
     if (write.kind() == Write.Kind.UNIQUE_ROW) {
       rejectsRetry(write, call, invocation);
-    } else if (write.kind() == Write.Kind.DELETE) {
-      Replacements.addDeletion(write.store(), call, invocation);
     }
     Entry entry =
         new Entry(

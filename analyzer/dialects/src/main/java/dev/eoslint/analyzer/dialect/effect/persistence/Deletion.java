@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.checker.program.WriteDetails;
 import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
 import dev.eoslint.analyzer.dialect.effect.guard.Check;
 import dev.eoslint.analyzer.dialect.effect.guard.Checks;
+import dev.eoslint.analyzer.dialect.effect.guard.Replacements;
 import dev.eoslint.analyzer.dialect.effect.guard.Store;
 import dev.eoslint.analyzer.dialect.effect.guard.Write;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
@@ -19,6 +20,22 @@ import java.util.Set;
  * <p>Source: {@code SimpleJpaRepository}, and the runs of {@code verification/store-proofs}.
  */
 record Deletion(Store store, Optional<JavaType> entity, Invocation call) {
+
+  /** Notes which rows are gone for the inserts that follow. */
+  void noteRemoval() {
+    boolean queued =
+        entity
+                .flatMap(JavaType::symbol)
+                .flatMap(type -> type.declaration().annotation("Entity"))
+                .isPresent()
+            && !call.method().endsWith("InBatch");
+    Replacements.addDeletion(
+        store,
+        EffectReporter.callOf(call),
+        DerivedCriteria.of(call),
+        queued ? Replacements.Removal.AT_FLUSH : Replacements.Removal.AT_ONCE,
+        call);
+  }
 
   Write write() {
     Write write = Write.of(store, Write.Kind.DELETE);

@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
 import dev.eoslint.analyzer.dialect.effect.guard.Check;
 import dev.eoslint.analyzer.dialect.effect.guard.Checks;
 import dev.eoslint.analyzer.dialect.effect.guard.Computed;
+import dev.eoslint.analyzer.dialect.effect.guard.Replacements;
 import dev.eoslint.analyzer.dialect.effect.guard.Store;
 import dev.eoslint.analyzer.dialect.effect.guard.StoreLog;
 import dev.eoslint.analyzer.dialect.effect.guard.UncheckedInserts;
@@ -88,6 +89,9 @@ public final class EntityWrites implements ThirdPartySemantics {
     Optional<JavaType> type = invocation.type();
     if (type.isEmpty()) {
       return Optional.empty();
+    }
+    if (invocation.method().equals("flush")) {
+      Replacements.flush(Store.unknown(), invocation.state());
     }
     Optional<String> activeRecord = activeRecord(type.get());
     if (activeRecord.isPresent()) {
@@ -278,7 +282,8 @@ public final class EntityWrites implements ThirdPartySemantics {
       // As with an update of the id alone, no row appears where the lookups have searched.
       Set<String> assigned = written.escapesLookups() ? Set.of("id") : Set.of();
       reporter.writes(
-          new Write(store, kind, Optional.empty(), Optional.empty(), assigned),
+          new Write(store, kind, Optional.empty(), Optional.empty(), assigned)
+              .with(written.details()),
           EffectReporter.callOf(invocation),
           invocation);
       if (modified.isEmpty()
@@ -297,6 +302,9 @@ public final class EntityWrites implements ThirdPartySemantics {
       StoreLog.marksRollbackOnly(invocation);
     }
     written.assignIdentifier();
+    if (operation.endsWith("AndFlush")) {
+      Replacements.flush(Store.unknown(), invocation.state());
+    }
     return returned;
   }
 
@@ -333,6 +341,7 @@ public final class EntityWrites implements ThirdPartySemantics {
     Deletion deletion = new Deletion(target.storeOf(entity), entity, invocation);
     AbstractValue result =
         target.waits().isEmpty() ? deletion.result() : invocation.derivedResult();
+    deletion.noteRemoval();
     reporter.writes(deletion.write(), EffectReporter.callOf(invocation), invocation);
     // Once the first row of a query is gone, a retry finds the next.
     boolean takesFirst =
@@ -406,6 +415,10 @@ public final class EntityWrites implements ThirdPartySemantics {
     }
     if (repository.base().name().startsWith("org.springframework.") && startsWith(method, ASKING)) {
       loaded.detached().loaded(invocation);
+    }
+    if (repository.declared(invocation).isPresent()) {
+      // Hibernate flushes before it runs a query on a table with pending changes.
+      Replacements.flush(targetOf(repository).storeOf(repository.entity()), invocation.state());
     }
     Optional<AbstractValue> declared = queries.call(repository, invocation);
     if (declared.isPresent()) {

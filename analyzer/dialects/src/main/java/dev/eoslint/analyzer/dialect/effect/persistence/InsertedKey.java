@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.effect.persistence;
 
+import dev.eoslint.analyzer.checker.program.WriteDetails;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
 import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
 import dev.eoslint.analyzer.dialect.effect.sql.InsertedRow;
@@ -97,6 +98,19 @@ record InsertedKey(Statement statement, StatementShape shape, Draft draft, Invoc
         .map(ValueOrigins::generatedBy)
         .orElseGet(
             () -> ValueOrigins.of(valueOf(column).orElseGet(AbstractValue::opaque), call.state()));
+  }
+
+  /**
+   * Returns the parameter of the column with this {@link WriteDetails#columnName}, or a null if the
+   * insert leaves it out.
+   */
+  Optional<AbstractValue> valueOfColumn(String name) {
+    List<String> columns = statement.row().columns();
+    Optional<String> column =
+        columns.stream().filter(each -> WriteDetails.columnName(each).equals(name)).findFirst();
+    return column.isEmpty() && !columns.isEmpty()
+        ? Optional.of(new AbstractValue.Null())
+        : column.flatMap(this::valueOf);
   }
 
   private Optional<AbstractValue> valueOf(String column) {

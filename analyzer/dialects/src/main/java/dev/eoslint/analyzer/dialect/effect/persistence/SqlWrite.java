@@ -13,6 +13,7 @@ import dev.eoslint.analyzer.dialect.effect.guard.Checks;
 import dev.eoslint.analyzer.dialect.effect.guard.Computed;
 import dev.eoslint.analyzer.dialect.effect.guard.DuplicateKeys;
 import dev.eoslint.analyzer.dialect.effect.guard.Replacements;
+import dev.eoslint.analyzer.dialect.effect.guard.Replacements.Replacement;
 import dev.eoslint.analyzer.dialect.effect.guard.Store;
 import dev.eoslint.analyzer.dialect.effect.guard.StoreLog;
 import dev.eoslint.analyzer.dialect.effect.guard.StoredConstants;
@@ -104,12 +105,35 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
     if (statement.insert().isPresent() || lacksKey(invocation)) {
       SecondRun.OtherKey key =
           lacksKey(invocation) ? SecondRun.OtherKey.NONE : SecondRun.OtherKey.UNSEEN;
-      write = write.meeting(StoreClient.ofStatement(invocation).conflict(key, invocation));
-      evidence.addAll(
-          Replacements.evidence(
-              Store.of(FailureDomain.RELATIONAL_DATABASE, table()), invocation.state()));
+      if (!isReplaced(invocation)) {
+        write = write.meeting(StoreClient.ofStatement(invocation).conflict(key, invocation));
+      }
+      replacement(invocation).map(Replacement::evidence).ifPresent(evidence::add);
     }
     return write.guardedBy(evidence).answering(answer(invocation));
+  }
+
+  private Optional<Replacement> replacement(Invocation insert) {
+    return Replacements.before(
+        insert, Store.of(FailureDomain.RELATIONAL_DATABASE, table()), key(insert)::valueOfColumn);
+  }
+
+  /** Returns whether a retry deletes the row before it inserts it again. */
+  private boolean isReplaced(Invocation insert) {
+    return replacement(insert).filter(Replacement::freesKeys).isPresent();
+  }
+
+  private void noteRemoval(Store store, String call, Invocation delete) {
+    State state = delete.state();
+    Replacements.addDeletion(
+        store,
+        call,
+        onlyText(state)
+            .filter(any -> !shape.readsSeveralTables())
+            .map(text -> WhereClause.criteriaOf(text, constants(state)))
+            .orElseGet(List::of),
+        shape.deletes() ? Replacements.Removal.AT_ONCE : Replacements.Removal.NEVER,
+        delete);
   }
 
   static WriteDescription.Key rowKey(ValueOrigins origins) {
@@ -208,6 +232,9 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
                   result,
                   invocation);
         };
+    if (shape.deletes() || shape.marksDeleted()) {
+      noteRemoval(store, call, invocation);
+    }
     WriteDetails details = details(invocation.state());
     writeKind(judged.repetition(), invocation)
         .map(
@@ -349,7 +376,7 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
                 && (hasKey(invocation) || !KafkaTransactions.surround(invocation)));
     if (shape.deletes() || shape.marksDeleted()) {
       return Optional.of(Write.Kind.DELETE);
-    } else if (lacksKey(invocation)) {
+    } else if (lacksKey(invocation) || (statement.insert().isPresent() && isReplaced(invocation))) {
       return Optional.of(Write.Kind.ROW);
     } else if (keyed || (statement.insert().isPresent() && DuplicateKeys.areCaught(invocation))) {
       return Optional.of(Write.Kind.UNIQUE_ROW);

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.effect.persistence;
 
+import dev.eoslint.analyzer.checker.program.WriteDetails;
 import dev.eoslint.analyzer.dialect.effect.call.CallObjects;
 import dev.eoslint.analyzer.dialect.effect.call.StoreClient;
 import dev.eoslint.analyzer.dialect.effect.call.StoreSetup;
@@ -7,6 +8,7 @@ import dev.eoslint.analyzer.dialect.effect.guard.Check;
 import dev.eoslint.analyzer.dialect.effect.guard.Checks;
 import dev.eoslint.analyzer.dialect.effect.guard.DuplicateKeys;
 import dev.eoslint.analyzer.dialect.effect.guard.Replacements;
+import dev.eoslint.analyzer.dialect.effect.guard.Replacements.Replacement;
 import dev.eoslint.analyzer.dialect.effect.guard.Store;
 import dev.eoslint.analyzer.dialect.effect.idempotency.SecondRun;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
@@ -82,9 +84,62 @@ final class WrittenEntity {
       // Whether a retry makes a second row is judged at the first save.
       return WriteDescription.set().basedOn(Basis.GIVEN_KEY);
     }
-    return byIdentifier()
-        .guardedBy(Replacements.evidence(table(), invocation.state()))
+    WriteDescription write = byIdentifier();
+    Optional<Replacement> replacement = replacement();
+    if (replacement.isPresent()
+        && (replacement.get().freesKeys() || otherKey() != SecondRun.OtherKey.STABLE)) {
+      return write.guardedBy(List.of(replacement.get().evidence()));
+    }
+    return write
+        .guardedBy(
+            overtakenDelete()
+                .map(
+                    delete ->
+                        new IdempotencyEvidence(
+                            delete.evidence().site(),
+                            "Hibernate inserts before it runs '%s'".formatted(delete.call()),
+                            false,
+                            IdempotencyEvidence.Kind.QUEUED_DELETE)))
         .meeting(mapping.client().conflict(otherKey(), invocation));
+  }
+
+  /** Returns what the model checker needs to know of the save. */
+  WriteDetails details() {
+    return overtakenDelete().isPresent()
+        ? WriteDetails.NONE.overtakingDeletes()
+        : WriteDetails.NONE;
+  }
+
+  /**
+   * Returns the delete that would free a unique key, but that Hibernate only runs after the insert.
+   */
+  private Optional<Replacement> overtakenDelete() {
+    return replacement()
+        .filter(
+            it ->
+                it.removal() == Replacements.Removal.AT_FLUSH
+                    && otherKey() == SecondRun.OtherKey.STABLE);
+  }
+
+  private Optional<Replacement> replacement() {
+    return Replacements.before(invocation, table(), this::valueOfColumn);
+  }
+
+  private Optional<AbstractValue> valueOfColumn(String column) {
+    if (!isCreatedHere()) {
+      return Optional.empty();
+    }
+    return type.stream()
+        .flatMap(own -> own.lineage().stream())
+        .flatMap(TypeSymbol::declaredFields)
+        .map(field -> field.declaration().name())
+        .filter(
+            field ->
+                column.equals("id")
+                    ? mapping.identifierFields().equals(List.of(field))
+                    : WriteDetails.columnName(field).equals(column))
+        .findFirst()
+        .map(field -> valuesOf(field).findFirst().orElseGet(AbstractValue.Null::new));
   }
 
   /**
