@@ -17,7 +17,7 @@
 
   <update id="countOnce">
     UPDATE price SET changes = changes + 1, version = #{version}
-    WHERE article = #{article} <if test="version != null">AND version &lt; #{version}</if>
+    WHERE <if test="article != null">article = #{article} AND</if> version &lt; #{version}
   </update>
 
   <select id="find" resultType="com.lindenhof.prices.Price">

@@ -197,7 +197,7 @@ final class Lookups {
       return answer;
     }
     Data open = answer.without(Data.YES | Data.CHANGED);
-    return switch (RowMatch.of(check.selection(), columns)) {
+    return switch (RowCriteria.of(check.selection(), columns)) {
       case MATCHES -> open.with(Data.YES);
       case NO_LONGER -> open.with(Data.NO);
       case AS_BEFORE -> answer;

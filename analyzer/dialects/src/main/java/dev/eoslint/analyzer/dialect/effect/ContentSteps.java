@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.dialect.effect.call.FieldUses;
 import dev.eoslint.analyzer.dialect.effect.catalogue.RowStep;
 import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.Value;
@@ -30,15 +31,14 @@ record ContentSteps(CallObjects objects, Draft draft) {
                       ValueOrigins.ofContent(content, objects.invocation().state()).generator())
               .ifPresent(any -> draft.mark(Draft.Mark.CHANGING_CONTENT));
       case FIELD -> new FieldUses(draft).select(first.flatMap(AbstractValue::text));
-      case MATCHES -> uses(FieldUses.Use.MATCHED, first);
-      case COMPARES -> uses(FieldUses.Use.COMPARED, first);
-      case INCLUDES -> uses(FieldUses.Use.INCLUDED, first);
-      case EXCLUDES -> uses(FieldUses.Use.EXCLUDED, first);
+      case MATCHES -> uses(FieldUses.Use.MATCHED, step);
+      case COMPARES -> uses(FieldUses.Use.COMPARED, step);
+      case RANKS -> draft.mark(Draft.Mark.RANKED);
       case COLLECTS ->
           DocumentUpdates.collects(
               objects.invocation().arguments(), draft, objects.invocation().state());
-      case SETS -> uses(FieldUses.Use.SET, first);
-      case COUNTS -> uses(FieldUses.Use.COUNTED, first);
+      case SETS -> uses(FieldUses.Use.SET, step);
+      case COUNTS -> uses(FieldUses.Use.COUNTED, step);
       case ITEM -> first.ifPresent(item -> StoredItems.note(item, objects, draft));
       case MAY_IDENTIFY -> mayIdentify();
       case MAY_HOLD_ID -> {
@@ -58,7 +58,7 @@ record ContentSteps(CallObjects objects, Draft draft) {
                   new UpdateExpressions(draft)::condition,
                   () -> {
                     new FieldUses(draft).select(Optional.empty());
-                    uses(FieldUses.Use.COMPARED, first);
+                    uses(FieldUses.Use.COMPARED, step);
                   });
       case KEY_EXPIRES, MAY_DEDUPLICATE -> draft.mark(Draft.Mark.KEY_EXPIRES);
       case EXPIRES ->
@@ -125,8 +125,22 @@ record ContentSteps(CallObjects objects, Draft draft) {
     }
   }
 
-  private void uses(FieldUses.Use use, Optional<AbstractValue> value) {
-    new FieldUses(draft).note(use, value.orElseGet(AbstractValue::opaque));
+  /** Notes a use of the selected field. The values of {@code in} and {@code nin} may be varargs. */
+  private void uses(FieldUses.Use use, RowStep step) {
+    AbstractValue value = objects.argument(step, 0).orElseGet(AbstractValue::opaque);
+    List<AbstractValue> all = objects.invocation().arguments();
+    if (step.text().endsWith("in")
+        && !step.operands().isEmpty()
+        && all.size() > step.operands().get(0).index() + 1) {
+      value =
+          objects
+              .invocation()
+              .state()
+              .reference(
+                  HeapObject.Sequence.array(
+                      all.subList(step.operands().get(0).index(), all.size())));
+    }
+    new FieldUses(draft).note(use, step.text(), value);
   }
 
   private void entry(Optional<AbstractValue> name, Optional<AbstractValue> value) {

@@ -12,6 +12,7 @@ import dev.eoslint.analyzer.dialect.effect.call.StoreAccess;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Receiver;
 import dev.eoslint.analyzer.dialect.effect.catalogue.RowStep;
 import dev.eoslint.analyzer.dialect.effect.guard.Positional;
+import dev.eoslint.analyzer.dialect.effect.guard.Store;
 import dev.eoslint.analyzer.dialect.effect.http.HttpRequests;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteJudge;
@@ -70,14 +71,19 @@ record EffectSteps(
                   objects.argument(step, 1).flatMap(AbstractValue::text)));
       case ADDS -> store.happens(writes.adds(step.text()));
       case ADDS_IF -> store.happens(addsIf(step, writes));
-      case UPDATES -> store.happens(updates(step));
+      case UPDATES -> store.happens(updates(step, store.store()));
+      case UPDATES_ONE -> store.happens(updatesOne(step, store.store()));
       case STORES -> store.happens(writes.stores(WriteOperation.UPSERT, stored(step), step.text()));
       case INSERTS ->
           store.happens(writes.stores(WriteOperation.INSERT, stored(step), step.text()));
       case REPLACES ->
           store.happens(
               DocumentUpdates.replacement(
-                  draftAt(step, 0), draftAt(step, 1), draft.has(Draft.Mark.UPSERT), invocation));
+                  draftAt(step, 0),
+                  draftAt(step, 1),
+                  draft.has(Draft.Mark.UPSERT),
+                  store.store(),
+                  invocation));
       case REMOVES_ONE -> store.happens(DocumentUpdates.removalOfOne(draftAt(step, 0)));
       case SCRIPT ->
           store.happens(
@@ -135,13 +141,27 @@ record EffectSteps(
   }
 
   /** A fluent request holds both the update and the filter. */
-  private WriteDescription updates(RowStep step) {
+  private WriteDescription updates(RowStep step, Store store) {
     outcome.sets(DocumentResults.columnsOf(draftAt(step, 0), invocation.state()));
     outcome.answers(
         DocumentResults.ofUpdate(
-            draftAt(step, 0), draftAt(step, 1), draft.has(Draft.Mark.UPSERT), invocation));
+            draftAt(step, 0), draftAt(step, 1), draft.has(Draft.Mark.UPSERT), store, invocation));
     return DocumentUpdates.describe(
-        draftAt(step, 0), draftAt(step, 1), draft.has(Draft.Mark.UPSERT), invocation);
+        draftAt(step, 0), draftAt(step, 1), draft.has(Draft.Mark.UPSERT), store, invocation);
+  }
+
+  /** The result of an update that may take the next match does not tell a retry. */
+  private WriteDescription updatesOne(RowStep step, Store store) {
+    Optional<WriteDescription> next =
+        draft.has(Draft.Mark.UPSERT)
+            ? Optional.empty()
+            : DocumentUpdates.ofNextMatch(draftAt(step, 0), draftAt(step, 1), store, invocation);
+    if (next.isEmpty()) {
+      return updates(step, store);
+    }
+    outcome.sets(DocumentResults.columnsOf(draftAt(step, 0), invocation.state()));
+    outcome.answers(Map.of(WriteDetails.RESULT, WriteDetails.Answer.UNKNOWN));
+    return next.get();
   }
 
   private Draft draftAt(RowStep step, int operand) {

@@ -1,7 +1,7 @@
 package dev.eoslint.analyzer.dialect.effect;
 
 import dev.eoslint.analyzer.dialect.effect.call.CallObjects;
-import dev.eoslint.analyzer.dialect.effect.call.DocumentUpdates;
+import dev.eoslint.analyzer.dialect.effect.call.DocumentTexts;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
 import dev.eoslint.analyzer.dialect.effect.call.FieldUses;
 import dev.eoslint.analyzer.dialect.effect.call.FieldUses.Use;
@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -29,13 +30,16 @@ record UpdateExpressions(Draft draft) {
       Pattern.compile("(?<![\\w.#:])([\\w.#]++)\\s*+([<>=]++)\\s*+(:\\w++)");
   private static final Pattern ABSENCE =
       Pattern.compile("(?i)(?:attribute_not_exists|not\\s++contains)\\s*+\\(\\s*+([\\w.#]++)");
+  private static final Pattern ALTERNATIVE = Pattern.compile("(?i)\\bOR\\b");
+  private static final Map<String, String> OPERATORS =
+      Map.of("<>", "$ne", "<", "$lt", "<=", "$lte", ">", "$gt", ">=", "$gte");
   private static final Pattern COUNTING =
       Pattern.compile("=\\s*+if_not_exists\\s*+\\([^()]*+\\)\\s*+[-+]");
 
   /** Notes what an update does to the values that are there. */
   void update(String text) {
     if (text.strip().startsWith("{")) {
-      DocumentUpdates.text(text, draft);
+      DocumentTexts.note(text, List.of(), draft);
     }
     ASSIGNMENT
         .matcher(text)
@@ -45,8 +49,9 @@ record UpdateExpressions(Draft draft) {
                 note(
                     set.group(1),
                     set.group(2) == null ? Use.COUNTED : Use.SET,
+                    "",
                     Objects.requireNonNullElse(set.group(2), "")));
-    ADDITION.matcher(text).results().forEach(add -> note(add.group(1), Use.COUNTED, ""));
+    ADDITION.matcher(text).results().forEach(add -> note(add.group(1), Use.COUNTED, "", ""));
     if (LibraryName.CYPHER_CREATE.matches(text)) {
       draft.accumulates("a retry creates a second node");
     } else if (LibraryName.SELF_ASSIGNMENT.matches(text)
@@ -61,30 +66,30 @@ record UpdateExpressions(Draft draft) {
    * Notes what a condition tests. An update creates the key of a missing item without naming it.
    */
   void condition(String text) {
-    List<MatchResult> comparisons = COMPARISON.matcher(text).results().toList();
-    comparisons.forEach(
-        test ->
-            note(
-                test.group(1),
-                test.group(2).equals("=") ? Use.MATCHED : Use.COMPARED,
-                test.group(3)));
-    ABSENCE
-        .matcher(text)
-        .results()
-        .map(absent -> absent.group(1))
-        .filter(field -> comparisons.stream().noneMatch(test -> test.group(1).equals(field)))
-        .forEach(
-            field -> {
-              note(field, Use.MATCHED, "absent");
-              if (Guess.KEY_ATTRIBUTE.matches(field.toLowerCase(Locale.ROOT))) {
-                note(field, Use.SET, "present");
-              }
-            });
+    if (ALTERNATIVE.matcher(text).find()) {
+      draft.mark(Draft.Mark.ALTERNATIVES);
+    }
+    for (MatchResult test : COMPARISON.matcher(text).results().toList()) {
+      note(
+          test.group(1),
+          test.group(2).equals("=") ? Use.MATCHED : Use.COMPARED,
+          OPERATORS.getOrDefault(test.group(2), ""),
+          test.group(3));
+    }
+    for (MatchResult absent : ABSENCE.matcher(text).results().toList()) {
+      String field = absent.group(1);
+      boolean ofAttribute = absent.group().toLowerCase(Locale.ROOT).startsWith("attribute");
+      note(field, Use.COMPARED, ofAttribute ? "$isNull" : "", "");
+      if (ofAttribute && Guess.KEY_ATTRIBUTE.matches(field.toLowerCase(Locale.ROOT))) {
+        note(field, Use.SET, "", "");
+      }
+    }
   }
 
-  private void note(String field, Use use, String placeholder) {
+  /** A placeholder stands for the same value wherever it is used, and for another than the rest. */
+  private void note(String field, Use use, String operator, String placeholder) {
     FieldUses uses = new FieldUses(draft);
     uses.select(Optional.of(field));
-    uses.note(use, CallObjects.constant(placeholder));
+    uses.note(use, operator, CallObjects.constant(placeholder));
   }
 }

@@ -1,8 +1,10 @@
 package dev.eoslint.analyzer.dialect.flink;
 
+import dev.eoslint.analyzer.dialect.effect.condition.Rematch;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteJudge;
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteOperation;
 import dev.eoslint.analyzer.dialect.effect.sql.SqlClassifier;
 import dev.eoslint.analyzer.dialect.effect.sql.Statement;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
@@ -40,10 +42,14 @@ final class JdbcSinks {
                 .map(part -> part.text().orElse(String.valueOf(SqlClassifier.HOLE)))
                 .collect(Collectors.joining());
     Statement statement = SqlClassifier.classify(List.of(text));
-    Judgement judged = WriteJudge.judge(statement.describe());
-    List<IdempotencyEvidence> guards =
-        statement.guard().map(column -> WriteDescription.conditionOn(column, site)).stream()
-            .toList();
+    Rematch rematch = statement.rematch(unbound -> Optional.empty());
+    boolean adds = statement.operation() == WriteOperation.ADD;
+    Judgement judged =
+        WriteJudge.judge(
+            adds && rematch.isUnknown()
+                ? WriteDescription.unknown(Effect.Basis.SEEMS_REPEATABLE)
+                : statement.describe());
+    List<IdempotencyEvidence> guards = adds ? rematch.guard(site).stream().toList() : List.of();
     return new Effect(
         site,
         EffectKind.SQL,

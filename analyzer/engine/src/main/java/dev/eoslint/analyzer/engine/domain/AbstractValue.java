@@ -93,16 +93,28 @@ public sealed interface AbstractValue {
    * @param reply the yes-or-no query whose result it is, if it says no more than that
    * @param lostAt the first call that has returned it. Values that differ in it are equal
    * @param selection how code has selected it among several objects
+   * @param term how it was obtained from the inputs. Values that differ in it are equal too
    */
   record Opaque(
       Optional<JavaType> type,
       Set<Integer> sources,
       Optional<Reply> reply,
       Optional<Site> lostAt,
-      Selection selection)
+      Selection selection,
+      Optional<Term> term)
       implements AbstractValue {
     public Opaque {
       sources = sources.isEmpty() ? Set.of() : Set.copyOf(sources);
+    }
+
+    /** Creates a value without a term. */
+    public Opaque(
+        Optional<JavaType> type,
+        Set<Integer> sources,
+        Optional<Reply> reply,
+        Optional<Site> lostAt,
+        Selection selection) {
+      this(type, sources, reply, lostAt, selection, Optional.empty());
     }
 
     /** Creates a value that answers no question. */
@@ -117,12 +129,12 @@ public sealed interface AbstractValue {
 
     /** Returns the same value with another type. */
     public Opaque as(Optional<JavaType> other) {
-      return new Opaque(other, sources, reply, lostAt, selection);
+      return new Opaque(other, sources, reply, lostAt, selection, term);
     }
 
     /** Returns the same value with other sources. */
     public Opaque from(Set<Integer> others) {
-      return new Opaque(type, others, reply, lostAt, selection);
+      return new Opaque(type, others, reply, lostAt, selection, term);
     }
 
     @Override
@@ -157,7 +169,13 @@ public sealed interface AbstractValue {
   /** Returns this value as the result of {@code call}. */
   default AbstractValue returnedBy(Site call) {
     return this instanceof Opaque opaque && opaque.lostAt.isEmpty()
-        ? new Opaque(opaque.type, opaque.sources, opaque.reply, Optional.of(call), opaque.selection)
+        ? new Opaque(
+            opaque.type,
+            opaque.sources,
+            opaque.reply,
+            Optional.of(call),
+            opaque.selection,
+            opaque.term)
         : this;
   }
 
@@ -166,12 +184,25 @@ public sealed interface AbstractValue {
     return Selection.UNSEEN;
   }
 
+  /** Returns how an unknown value was obtained from the inputs, if that is known. */
+  default Optional<Term> term() {
+    return Optional.empty();
+  }
+
+  /** Returns an unknown value with this term, and any other value as it is. */
+  default AbstractValue withTerm(Optional<Term> term) {
+    return this instanceof Opaque opaque && !opaque.term.equals(term)
+        ? new Opaque(
+            opaque.type, opaque.sources, opaque.reply, opaque.lostAt, opaque.selection, term)
+        : this;
+  }
+
   /**
    * Returns this value as selected in this way. Any value that is one known thing stays as it is.
    */
   default AbstractValue selected(Selection how) {
     if (this instanceof Opaque opaque) {
-      return new Opaque(opaque.type, opaque.sources, opaque.reply, opaque.lostAt, how);
+      return new Opaque(opaque.type, opaque.sources, opaque.reply, opaque.lostAt, how, opaque.term);
     }
     return this instanceof Choice choice ? new Choice(choice.alternatives, how) : this;
   }
@@ -317,7 +348,9 @@ public sealed interface AbstractValue {
 
   /** Returns the join of two values. */
   static AbstractValue join(AbstractValue left, AbstractValue right) {
-    return left.equals(right) ? left : join(List.of(left, right));
+    return left.equals(right) && left.term().equals(right.term())
+        ? left
+        : join(List.of(left, right));
   }
 
   /** Returns the join of {@code values}. */
@@ -330,7 +363,11 @@ public sealed interface AbstractValue {
       flat.addAll(value.alternatives());
     }
     if (flat.size() == 1) {
-      return flat.iterator().next();
+      AbstractValue only = flat.iterator().next();
+      return only.term().isEmpty()
+              || values.stream().allMatch(each -> each.term().equals(only.term()))
+          ? only
+          : only.withTerm(Optional.empty());
     }
     List<AbstractValue> scalars = flat.stream().filter(Scalar.class::isInstance).toList();
     // A variable can be null as it is, so a path that yields null adds nothing to it.

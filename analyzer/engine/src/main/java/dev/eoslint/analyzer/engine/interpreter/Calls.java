@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.engine.interpreter;
 
 import dev.eoslint.analyzer.engine.dispatch.EvaluatedCall;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.domain.Term;
 import dev.eoslint.analyzer.engine.jdk.GenericResults;
 import dev.eoslint.analyzer.engine.spi.UnfollowedCall;
 import dev.eoslint.analyzer.engine.state.ConfigMap;
@@ -21,6 +22,7 @@ import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Interprets method call expressions and method references. It evaluates the receiver and
@@ -46,7 +48,8 @@ record Calls(Interpreter interpreter) {
     }
     Optional<JavaType> type = interpreter.names().typeMeant(scope, at);
     if (type.isPresent()) {
-      return callStatic(type.get(), evaluated(call, at), at);
+      EvaluatedCall evaluated = evaluated(call, at);
+      return withTerm(callStatic(type.get(), evaluated, at), call.name(), evaluated.arguments());
     }
     ExecutionContext before = isAwaited(call) ? at.with(at.frame().awaited()) : at;
     AbstractValue value = interpreter.evaluate(scope, before);
@@ -82,9 +85,29 @@ record Calls(Interpreter interpreter) {
       return AbstractValue.known(swapped.get().toString(), call.site())
           .withSources(result.sources());
     }
-    AbstractValue typed = withDeclaredType(result, call, receiver, at);
+    AbstractValue typed =
+        withTerm(withDeclaredType(result, call, receiver, at), call.name(), receiver, evaluated);
     return Selections.ofResult(
         strategies.named(scope, receiver, evaluated, typed, at), receiver, evaluated, at.state());
+  }
+
+  /** Gives the result of a method a term, unless its code has returned a value that has one. */
+  private static AbstractValue withTerm(
+      AbstractValue result, String method, AbstractValue receiver, EvaluatedCall call) {
+    if (!(result instanceof AbstractValue.Opaque) || result.term().isPresent()) {
+      return result;
+    } else if (call.arguments().isEmpty()) {
+      return result.withTerm(Term.ofMember(receiver, method));
+    }
+    return withTerm(
+        result, method, Stream.concat(Stream.of(receiver), call.arguments().stream()).toList());
+  }
+
+  private static AbstractValue withTerm(
+      AbstractValue result, String method, List<AbstractValue> operands) {
+    return result instanceof AbstractValue.Opaque && result.term().isEmpty() && !operands.isEmpty()
+        ? result.withTerm(Term.ofCall(method, operands))
+        : result;
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.engine.interpreter;
 
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Scalars;
+import dev.eoslint.analyzer.engine.domain.Term;
 import dev.eoslint.analyzer.engine.query.FixedSuppliers;
 import dev.eoslint.analyzer.engine.state.Escapes;
 import dev.eoslint.analyzer.engine.state.HeapObject;
@@ -110,7 +111,11 @@ record Fields(
   /** Returns a field of an object that is not in the heap. */
   AbstractValue readOpaque(AbstractValue owner, String name, State state) {
     AbstractValue value =
-        flowTracking.read(owner, name, AbstractValue.derivedFrom(owner.sources()), state);
+        flowTracking.read(
+            owner,
+            name,
+            AbstractValue.derivedFrom(owner.sources()).withTerm(Term.ofMember(owner, name)),
+            state);
     return owner
         .typeIfOpaque()
         .flatMap(JavaType::symbol)

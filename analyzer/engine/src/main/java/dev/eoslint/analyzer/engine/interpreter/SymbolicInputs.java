@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.engine.dispatch.EvaluatedCall;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.domain.Locals;
+import dev.eoslint.analyzer.engine.domain.Term;
 import dev.eoslint.analyzer.engine.exception.Exits;
 import dev.eoslint.analyzer.engine.query.FieldChanges;
 import dev.eoslint.analyzer.engine.query.Lifecycle;
@@ -88,7 +89,10 @@ final class SymbolicInputs {
   }
 
   private AbstractValue fromOutside(Variable variable, TypeSymbol owner, State state) {
-    return materialise(AbstractValue.opaque(), owner.resolve(variable.type()), state);
+    return materialise(
+        AbstractValue.opaque().withTerm(Optional.of(Term.ofParameter(variable.name()))),
+        owner.resolve(variable.type()),
+        state);
   }
 
   /** Returns {@code value} with its type, as an object if some semantics must tell it apart. */

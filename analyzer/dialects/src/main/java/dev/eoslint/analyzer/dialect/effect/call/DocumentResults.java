@@ -3,6 +3,8 @@ package dev.eoslint.analyzer.dialect.effect.call;
 import dev.eoslint.analyzer.checker.program.WriteDetails;
 import dev.eoslint.analyzer.checker.program.WriteDetails.Answer;
 import dev.eoslint.analyzer.dialect.effect.call.FieldUses.Use;
+import dev.eoslint.analyzer.dialect.effect.condition.Rematch;
+import dev.eoslint.analyzer.dialect.effect.guard.Store;
 import dev.eoslint.analyzer.dialect.effect.guard.StoredConstants;
 import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
@@ -55,26 +57,16 @@ public record DocumentResults() implements LibrarySemantics {
 
   /** Returns the answers of an update. One that stores a new value each time always modifies. */
   public static Map<String, Answer> ofUpdate(
-      Draft update, Draft filter, boolean upserts, Invocation call) {
+      Draft update, Draft filter, boolean upserts, Store store, Invocation call) {
     if (update.isPartlyUnseen()
         || filter.isPartlyUnseen()
         || StoreClient.ofDocuments(call) != StoreClient.MONGODB) {
       return Map.of(WriteDetails.RESULT, Answer.UNKNOWN);
     }
     FieldUses changed = new FieldUses(update);
-    FieldUses tested = new FieldUses(filter);
-    boolean conditional =
-        DocumentUpdates.guard(
-                tested, changed.of(Use.SET), changed.of(Use.COUNTED).keySet(), call.state())
-            .isPresent();
-    boolean keepsMatching =
-        !conditional
-            && !tested.of(Use.COMPARED).containsKey(FieldUses.UNKNOWN)
-            && columnsOf(update, call.state()).keySet().stream()
-                .noneMatch(
-                    field ->
-                        tested.of(Use.COMPARED).containsKey(field)
-                            || tested.of(Use.MATCHED).containsKey(field));
+    Rematch rematch = DocumentCondition.of(update, filter, store, call.state()).rematch();
+    boolean conditional = rematch.fails();
+    boolean keepsMatching = rematch.holds();
     Answer matched =
         upserts
             ? Answer.UNKNOWN

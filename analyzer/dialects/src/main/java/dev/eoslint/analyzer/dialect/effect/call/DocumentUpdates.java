@@ -1,13 +1,14 @@
 package dev.eoslint.analyzer.dialect.effect.call;
 
+import dev.eoslint.analyzer.dialect.effect.call.FieldUses.Application;
 import dev.eoslint.analyzer.dialect.effect.call.FieldUses.Use;
+import dev.eoslint.analyzer.dialect.effect.condition.Rematch;
+import dev.eoslint.analyzer.dialect.effect.guard.Store;
 import dev.eoslint.analyzer.dialect.effect.guard.StoredReads;
-import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
 import dev.eoslint.analyzer.dialect.effect.idempotency.SecondRun;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteOperation;
 import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
-import dev.eoslint.analyzer.dialect.spi.TextParser;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.State;
@@ -15,13 +16,10 @@ import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.Effect.Basis;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -30,19 +28,15 @@ import java.util.stream.Stream;
  *
  * <p>Source: the query and update operators of MongoDB.
  */
-@TextParser
 public final class DocumentUpdates {
   private static final Set<String> COUNTING = Set.of("$inc", "$mul", "$pop", "$bit");
   private static final Set<String> APPENDING = Set.of("$push", "$pushAll");
   private static final Set<String> SETTING = ApiTables.names("mongodb-setting-operators");
   private static final Set<String> COMPARING =
-      Set.of("$ne", "$nin", "$lt", "$lte", "$gt", "$gte", "$exists", "$not");
-  private static final Map<String, Use> OPERANDS =
-      Map.of("$lte", Use.INCLUDED, "$gte", Use.INCLUDED, "$ne", Use.EXCLUDED);
+      Set.of("$ne", "$nin", "$lt", "$lte", "$gt", "$gte", "$exists", "$not", "$in", "$elemMatch");
   private static final Set<String> COMBINING = Set.of("$and", "$or", "$nor", "$expr");
   private static final Set<String> IDENTIFIERS = Set.of("_id", "id");
   private static final String OF_ENCLOSING_ENTRY = "";
-  private static final Pattern KEY = Pattern.compile("([$\\w.]++)['\"]?+\\s*+:");
 
   private DocumentUpdates() {}
 
@@ -54,27 +48,25 @@ public final class DocumentUpdates {
     if (change.isPresent()) {
       accumulates(name, draft);
       nested
-          .map(fields -> new FieldUses(fields).of(Use.MATCHED))
-          .orElse(Map.of(FieldUses.UNKNOWN, value))
-          .forEach((field, given) -> note(field, change.get(), given, uses));
+          .map(fields -> new FieldUses(fields).applications(Use.MATCHED))
+          .orElse(List.of(new Application(name, FieldUses.UNKNOWN, value)))
+          .forEach(field -> note(field.path(), change.get(), name, field.value(), uses));
       if (name.equals("$addToSet")) {
         nested.ifPresent(
             fields -> collects(new FieldUses(fields).of(Use.MATCHED).values(), draft, state));
       }
     } else if (COMPARING.contains(name)) {
-      note(OF_ENCLOSING_ENTRY, Use.COMPARED, value, uses);
-      Optional.ofNullable(OPERANDS.get(name)).ifPresent(use -> uses.note(use, value));
+      note(OF_ENCLOSING_ENTRY, Use.COMPARED, name, value, uses);
     } else if (COMBINING.contains(name)) {
-      note(FieldUses.UNKNOWN, Use.COMPARED, value, uses);
+      note(FieldUses.UNKNOWN, Use.COMPARED, name, value, uses);
     } else if (IDENTIFIERS.contains(name)) {
       draft.identity(value);
     } else {
-      note(name, Use.MATCHED, value, uses);
-      if (nested.filter(test -> !new FieldUses(test).of(Use.COMPARED).isEmpty()).isPresent()) {
-        uses.note(Use.COMPARED, value);
-        for (Use use : List.of(Use.INCLUDED, Use.EXCLUDED)) {
-          new FieldUses(nested.get()).of(use).values().forEach(operand -> uses.note(use, operand));
-        }
+      List<Application> tests =
+          nested.map(test -> new FieldUses(test).applications(Use.COMPARED)).orElse(List.of());
+      tests.forEach(test -> note(name, Use.COMPARED, test.operator(), test.value(), uses));
+      if (tests.isEmpty()) {
+        note(name, Use.MATCHED, FieldUses.EQUALS, value, uses);
       }
     }
   }
@@ -91,29 +83,21 @@ public final class DocumentUpdates {
                         .formatted(generator)));
   }
 
-  /** Notes the entries of a filter or update that is written as JSON. */
-  public static void text(String json, Draft draft) {
-    FieldUses uses = new FieldUses(draft);
-    Use use = Use.MATCHED;
-    for (Matcher key = KEY.matcher(json); key.find(); ) {
-      String name = key.group(1);
-      accumulates(name, draft);
-      if (COMPARING.contains(name)) {
-        uses.note(Use.COMPARED, AbstractValue.opaque());
-      } else if (name.startsWith("$")) {
-        use = changeBy(name).orElse(use);
-      } else {
-        note(name, use, AbstractValue.opaque(), uses);
-      }
-    }
-  }
-
-  private static void note(String field, Use use, AbstractValue value, FieldUses uses) {
+  private static void note(
+      String field, Use use, String operator, AbstractValue value, FieldUses uses) {
     uses.select(Optional.of(field));
-    uses.note(use, value);
+    uses.note(use, operator, value);
   }
 
-  private static Optional<Use> changeBy(String operator) {
+  static boolean combines(String operator) {
+    return COMBINING.contains(operator);
+  }
+
+  static boolean isIdentifier(String field) {
+    return IDENTIFIERS.contains(field);
+  }
+
+  static Optional<Use> changeBy(String operator) {
     if (COUNTING.contains(operator)) {
       return Optional.of(Use.COUNTED);
     }
@@ -122,7 +106,7 @@ public final class DocumentUpdates {
         : Optional.empty();
   }
 
-  private static void accumulates(String operator, Draft draft) {
+  static void accumulates(String operator, Draft draft) {
     if (COUNTING.contains(operator) || APPENDING.contains(operator)) {
       draft.accumulates("a retry applies '%s' again".formatted(operator));
     }
@@ -130,44 +114,58 @@ public final class DocumentUpdates {
 
   /** Describes the change of what a filter chooses. */
   public static WriteDescription describe(
-      Draft update, Draft filter, boolean upserts, Invocation call) {
+      Draft update, Draft filter, boolean upserts, Store store, Invocation call) {
     if (update.isPartlyUnseen() || filter.isPartlyUnseen()) {
       return WriteDescription.unknown(
           update.accumulation().isPresent()
               ? Basis.UNKNOWN_CONTENT
               : update.isPartlyUnseen() ? Basis.UNKNOWN_EFFECT : Basis.SEEMS_REPEATABLE);
     }
-    FieldUses tested = new FieldUses(filter);
-    FieldUses changed = new FieldUses(update);
-    Optional<String> rewritten = StoredReads.writtenBack(changed.of(Use.SET), call);
+    Optional<String> rewritten = StoredReads.writtenBack(new FieldUses(update).of(Use.SET), call);
     boolean overwrites = update.accumulation().isEmpty() && rewritten.isEmpty();
-    Optional<String> guard =
-        guard(tested, changed.of(Use.SET), changed.of(Use.COUNTED).keySet(), call.state());
+    Rematch rematch = DocumentCondition.of(update, filter, store, call.state()).rematch();
     StoreClient client = StoreClient.ofDocuments(call);
     // Only DynamoDB throws if a condition does not hold. MongoDB matches nothing.
     boolean mongo = client == StoreClient.MONGODB;
-    if (upserts
-        && mongo
-        && guard.filter(field -> !overwrites || isCondition(field, tested)).isPresent()) {
-      return insertInstead(guard.get(), filter, call);
+    if (upserts && mongo && rematch.fails()) {
+      return insertInstead(rematch.column(), filter, call);
+    } else if (rematch.isUnknown() && (!overwrites || (upserts && mongo))) {
+      return WriteDescription.unknown(Basis.SEEMS_REPEATABLE);
     } else if (overwrites) {
       return overwriting(filter, upserts, call);
     }
-    return guard.isEmpty() && mayGuard(tested, changed)
-        ? WriteDescription.unknown(Basis.SEEMS_REPEATABLE)
-        : update
-            .accumulation()
-            .map(WriteDescription::add)
-            .orElseGet(() -> WriteDescription.set().rewriting(rewritten))
-            .guardedBy(guard.map(field -> WriteDescription.conditionOn(field, call.site())))
-            .meeting(
-                client.conflict(mongo ? SecondRun.OtherKey.NONE : SecondRun.OtherKey.UNSEEN, call));
+    return update
+        .accumulation()
+        .map(WriteDescription::add)
+        .orElseGet(() -> WriteDescription.set().rewriting(rewritten))
+        .guardedBy(rematch.guard(call.site()))
+        .meeting(
+            client.conflict(mongo ? SecondRun.OtherKey.NONE : SecondRun.OtherKey.UNSEEN, call));
   }
 
-  /** A version that the filter takes from the event can be a part of the key that is set again. */
-  private static boolean isCondition(String field, FieldUses tested) {
-    return tested.of(Use.COMPARED).containsKey(field)
-        || tested.of(Use.MATCHED).getOrDefault(field, AbstractValue.opaque()).text().isPresent();
+  /**
+   * Describes the update of the first match, if a retry may find another one: the update ends the
+   * state that its filter asks for, and no key singles out the document.
+   */
+  public static Optional<WriteDescription> ofNextMatch(
+      Draft update, Draft filter, Store store, Invocation call) {
+    DocumentCondition condition = DocumentCondition.of(update, filter, store, call.state());
+    List<String> fields = condition.selectingFields();
+    if (filter.isPartlyUnseen()
+        || filter.identity().isPresent()
+        || new FieldUses(filter).of(Use.MATCHED).keySet().stream().anyMatch(IDENTIFIERS::contains)
+        || fields.stream().anyMatch(field -> MongoCollections.isKey(field, call))
+        || !condition.rematch().fails()
+        || !condition.endsOnlyStates()) {
+      return Optional.empty();
+    } else if (fields.isEmpty() || filter.has(Draft.Mark.RANKED)) {
+      return Optional.of(
+          WriteDescription.add("a retry takes the next document that meets the filter"));
+    }
+    // Another field may be unique, or name a pool from which each record gets a document.
+    return !condition.stampsDocument()
+        ? Optional.empty()
+        : Optional.of(WriteDescription.unknown(Basis.SEEMS_REPEATABLE));
   }
 
   /** An upsert that has made its own filter false finds no document in a retry, and inserts one. */
@@ -193,25 +191,20 @@ public final class DocumentUpdates {
 
   /** Describes the replacement of what a filter chooses by a whole document. */
   public static WriteDescription replacement(
-      Draft document, Draft filter, boolean upserts, Invocation call) {
+      Draft document, Draft filter, boolean upserts, Store store, Invocation call) {
     Map<String, AbstractValue> fields = new FieldUses(document).of(Use.MATCHED);
-    return guard(new FieldUses(filter), fields, Set.of(), call.state())
-        .filter(field -> upserts && isCondition(field, new FieldUses(filter)))
-        .map(field -> insertInstead(field, filter, call))
-        .orElseGet(
-            () ->
-                overwriting(filter, upserts, call)
-                    .rewriting(StoredReads.writtenBack(fields, call)));
+    Rematch rematch =
+        DocumentCondition.ofReplacement(document, filter, store, call.state()).rematch();
+    if (upserts && !rematch.holds()) {
+      return rematch.fails()
+          ? insertInstead(rematch.column(), filter, call)
+          : WriteDescription.unknown(Basis.SEEMS_REPEATABLE);
+    }
+    return overwriting(filter, upserts, call).rewriting(StoredReads.writtenBack(fields, call));
   }
 
   /** The values that the filter of an upsert asks for are the key of what it creates. */
   private static WriteDescription overwriting(Draft filter, boolean upserts, Invocation call) {
-    if (upserts
-        && StoreClient.ofDocuments(call) == StoreClient.MONGODB
-        && new FieldUses(filter).of(Use.COMPARED).containsKey(FieldUses.UNKNOWN)) {
-      // A condition that is not read may be false in a retry.
-      return WriteDescription.unknown(Basis.SEEMS_REPEATABLE);
-    }
     List<AbstractValue> key =
         Stream.concat(
                 filter.identity().stream(), new FieldUses(filter).of(Use.MATCHED).values().stream())
@@ -234,59 +227,5 @@ public final class DocumentUpdates {
             && matched.stream().allMatch(Guess.STATUS_WORD::matches)
         ? WriteDescription.add("a retry removes another document")
         : WriteDescription.set();
-  }
-
-  /** A bound on a counter is none: {@code stock >= 1} may hold after the decrement as before. */
-  static Optional<String> guard(
-      FieldUses tested, Map<String, AbstractValue> set, Set<String> counted, State state) {
-    Set<String> compared = tested.of(Use.COMPARED).keySet();
-    Stream<String> ofValues =
-        tested.of(Use.MATCHED).entrySet().stream()
-            .filter(match -> !compared.contains(match.getKey()))
-            .filter(
-                match ->
-                    counted.contains(match.getKey())
-                        || Optional.ofNullable(set.get(match.getKey()))
-                            .filter(after -> differs(match.getKey(), match.getValue(), after))
-                            .isPresent())
-            .map(Map.Entry::getKey);
-    return Stream.concat(
-            set.entrySet().stream()
-                .filter(
-                    field ->
-                        compared.contains(field.getKey())
-                            && !stillPasses(field.getKey(), field.getValue(), tested, state))
-                .map(Map.Entry::getKey),
-            ofValues)
-        .filter(field -> !field.equals(FieldUses.UNKNOWN))
-        .findFirst();
-  }
-
-  /** A bound from the clock belongs to a lease, which the update moves into the future. */
-  private static boolean stillPasses(
-      String field, AbstractValue after, FieldUses tested, State state) {
-    AbstractValue bound = tested.of(Use.INCLUDED).get(field);
-    AbstractValue excluded = tested.of(Use.EXCLUDED).get(field);
-    return (bound != null
-            && bound.text().equals(after.text())
-            && !ValueOrigins.of(bound, state).changesOnRetry())
-        || (excluded != null
-            && excluded.text().isPresent()
-            && after.text().isPresent()
-            && !excluded.text().equals(after.text()));
-  }
-
-  /** An upsert often sets the key that it looks for, so unknown values differ only in a state. */
-  private static boolean differs(String field, AbstractValue before, AbstractValue after) {
-    boolean known = before.text().isPresent() && after.text().isPresent();
-    return known ? !before.text().equals(after.text()) : IdempotencyNames.isState(field);
-  }
-
-  private static boolean mayGuard(FieldUses tested, FieldUses changed) {
-    Set<String> tests = new HashSet<>(tested.of(Use.MATCHED).keySet());
-    tests.addAll(tested.of(Use.COMPARED).keySet());
-    tests.removeAll(IDENTIFIERS);
-    return tests.contains(FieldUses.UNKNOWN)
-        || (!tests.isEmpty() && changed.of(Use.SET).containsKey(FieldUses.UNKNOWN));
   }
 }

@@ -262,6 +262,10 @@ public final class Draft {
     UNKNOWN_HEADERS,
     /** A key that counts as a header is really in the path, the query or the body. */
     KEY_OUTSIDE_HEADERS,
+    /** Its condition holds if one of its tests does. */
+    ALTERNATIVES,
+    /** It is a query that sorts or limits its matches. */
+    RANKED,
     /** It is a message of a service, or is becoming one. */
     MESSAGE
   }

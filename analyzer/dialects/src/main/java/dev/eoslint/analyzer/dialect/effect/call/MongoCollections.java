@@ -1,12 +1,15 @@
 package dev.eoslint.analyzer.dialect.effect.call;
 
 import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.ir.AnnotationMembers;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.symbols.ConstantTexts;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Tells which collection a call of {@code MongoTemplate} is about. */
@@ -46,6 +49,27 @@ public final class MongoCollections {
             Stream.of(type.simpleName()),
             type.symbol().stream().flatMap(entity -> declaredBy(entity).stream()))
         .toList();
+  }
+
+  /**
+   * Returns whether a field singles out a document of the call's collection: its class declares it
+   * as the id or as unique, or it is named after the collection, as {@code orderNumber} is.
+   */
+  static boolean isKey(String field, Invocation call) {
+    String spelling = Words.joined(field);
+    return namedBy(call).stream()
+            .map(name -> Words.joined(name.replaceFirst("s$", "")))
+            .anyMatch(spelling::startsWith)
+        || call.arguments().stream()
+            .skip(1)
+            .flatMap(argument -> argument.text().stream())
+            .flatMap(name -> call.frame().type().named(name).symbol().stream())
+            .flatMap(entity -> entity.field(field).stream())
+            .flatMap(member -> member.declaration().annotations().stream())
+            .anyMatch(
+                mark ->
+                    Set.of("Id", "MongoId").contains(mark.simpleName())
+                        || AnnotationMembers.isTrue(mark, "unique"));
   }
 
   /** Returns the name in the {@code @Document} of a class or a superclass, if it has one. */

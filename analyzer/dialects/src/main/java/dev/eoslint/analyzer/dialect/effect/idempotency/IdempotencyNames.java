@@ -101,14 +101,6 @@ public final class IdempotencyNames {
   }
 
   /**
-   * Returns whether a field of this name seems to tell how far something has got, so that a
-   * condition on it fails a second time.
-   */
-  public static boolean isState(String name) {
-    return Guess.PROGRESS_FIELD.matches(Words.inSnakeCase(name));
-  }
-
-  /**
    * Returns whether counting a field up is bookkeeping, and changes no amount. Only the version of
    * optimistic locking is.
    */

@@ -56,7 +56,9 @@ public final class JooqFields implements LibrarySemantics {
     Draft field = Draft.empty();
     field.sql(CallObjects.constant(sql(call.method(), operands)));
     field.parameters(operands.stream().map(JooqTerm::value).toList());
-    return Optional.of(new CallObjects(call).created(FIELD, field));
+    CallObjects objects = new CallObjects(call);
+    operands.forEach(each -> new JooqQuery(field).bind(each.bound(objects)));
+    return Optional.of(objects.created(FIELD, field));
   }
 
   private boolean isOnField(Invocation call) {

@@ -6,6 +6,8 @@ import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.model.Value;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -20,6 +22,7 @@ import java.util.stream.Stream;
 record JooqQuery(Draft draft) {
   private static final String INSERTED = "inserted ";
   private static final String ASSIGNED = "assigned ";
+  private static final String BOUND = "bound ";
 
   /** Stands for the columns of a record that is not seen in full. */
   static final String OTHER_COLUMNS = "other_columns";
@@ -60,6 +63,44 @@ record JooqQuery(Draft draft) {
             ? condition
             : (operator.equals("OR") ? "(%s %s %s)" : "%s %s %s")
                 .formatted(earlier, operator, condition));
+  }
+
+  /** Returns whether the SQL of {@code draft} is made of such parts. */
+  static boolean hasBuilt(Draft draft) {
+    return draft.attributes().containsKey(Part.VERB.name());
+  }
+
+  /** Adds the values of further question marks in the condition. */
+  void bind(List<AbstractValue> values) {
+    int first = bound().size();
+    for (int index = 0; index < values.size(); index++) {
+      draft.attributes().put(BOUND + (first + index), values.get(index));
+    }
+  }
+
+  /** Returns the values of the question marks in the condition, in their order. */
+  List<AbstractValue> bound() {
+    List<AbstractValue> values = new ArrayList<>();
+    while (draft.attributes().containsKey(BOUND + values.size())) {
+      values.add(draft.attributes().get(BOUND + values.size()));
+    }
+    return values;
+  }
+
+  /** Returns the value of the question mark at a position from 1, if that lies in the condition. */
+  Optional<AbstractValue> valueAt(int position) {
+    List<AbstractValue> values = bound();
+    int index =
+        position
+            - 1
+            - (questionMarks(draft.sql().flatMap(AbstractValue::text).orElse("")) - values.size());
+    return questionMarks(get(Part.WHERE)) == values.size() && index >= 0 && index < values.size()
+        ? Optional.of(values.get(index))
+        : Optional.empty();
+  }
+
+  private static int questionMarks(String sql) {
+    return (int) sql.chars().filter(each -> each == '?').count();
   }
 
   /** Gives a column its value: in the new row, or in the one that is there. */

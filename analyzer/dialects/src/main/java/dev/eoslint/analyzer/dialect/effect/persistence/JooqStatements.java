@@ -171,6 +171,7 @@ final class JooqStatements {
   private void restrict(String operator, String form, int first) {
     List<JooqTerm> conditions = arguments.subList(first, arguments.size());
     conditions.forEach(each -> query.draft().nextParameter(each.value()));
+    conditions.forEach(each -> query.bind(each.bound(new CallObjects(call))));
     // A condition in plain SQL is followed by its parameters.
     conditions.stream()
         .findFirst()

@@ -150,6 +150,14 @@ record JooqTerm(Optional<String> sql, AbstractValue value) {
         .orElse(written);
   }
 
+  /** Returns the values of the question marks in its SQL, in their order. */
+  List<AbstractValue> bound(CallObjects objects) {
+    if (sql.isEmpty()) {
+      return orBound("?").equals("?") ? List.of(value) : List.of();
+    }
+    return objects.draftOf(value).map(field -> new JooqQuery(field).bound()).orElse(List.of());
+  }
+
   /** Returns its SQL, a literal for a constant, or else {@code placeholder}. */
   String orBound(String placeholder) {
     return sql.or(

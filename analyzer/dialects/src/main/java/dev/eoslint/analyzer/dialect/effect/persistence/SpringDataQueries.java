@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.dialect.effect.persistence;
 import dev.eoslint.analyzer.checker.program.Placeholders;
 import dev.eoslint.analyzer.checker.program.Selection;
 import dev.eoslint.analyzer.dialect.effect.call.CallObjects;
+import dev.eoslint.analyzer.dialect.effect.call.DocumentTexts;
 import dev.eoslint.analyzer.dialect.effect.call.DocumentUpdates;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
 import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
@@ -12,7 +13,6 @@ import dev.eoslint.analyzer.dialect.effect.guard.Check;
 import dev.eoslint.analyzer.dialect.effect.guard.Checks;
 import dev.eoslint.analyzer.dialect.effect.guard.Store;
 import dev.eoslint.analyzer.dialect.effect.guard.Write;
-import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
 import dev.eoslint.analyzer.dialect.effect.sql.StatementShape;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
@@ -129,18 +129,21 @@ record SpringDataQueries(EffectReporter reporter) {
     Draft change = Draft.empty();
     text(update, "value", method, invocation)
         .or(() -> text(update, "update", method, invocation))
-        .ifPresentOrElse(json -> DocumentUpdates.text(json, change), change::markUnseen);
+        .ifPresentOrElse(
+            json -> DocumentTexts.note(json, invocation.arguments(), change), change::markUnseen);
     Draft filter = Draft.empty();
     Optional<String> query =
         annotation(method, "Query").flatMap(each -> text(each, "value", method, invocation));
     if (query.isPresent()) {
-      DocumentUpdates.text(query.get(), filter);
-    } else if (IdempotencyNames.isState(invocation.method().replaceFirst("^.*?By", ""))
-        || LibraryName.NEGATING_FINDER.matches(invocation.method())) {
-      // The name holds a condition that the update may end.
-      new FieldUses(filter).note(FieldUses.Use.COMPARED, AbstractValue.opaque());
+      DocumentTexts.note(query.get(), invocation.arguments(), filter);
+    } else {
+      for (Selection.Criterion test : DerivedCriteria.of(invocation)) {
+        new FieldUses(filter).select(Optional.of(test.column()));
+        new FieldUses(filter).note(FieldUses.Use.COMPARED, AbstractValue.opaque());
+      }
     }
-    return DocumentUpdates.describe(change, filter, /* upserts= */ false, invocation);
+    return DocumentUpdates.describe(
+        change, filter, /* upserts= */ false, Store.unknown(), invocation);
   }
 
   private static Optional<String> text(

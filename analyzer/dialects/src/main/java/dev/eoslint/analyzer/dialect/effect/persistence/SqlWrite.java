@@ -8,6 +8,9 @@ import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
 import dev.eoslint.analyzer.dialect.effect.call.OperationName;
 import dev.eoslint.analyzer.dialect.effect.call.StoreClient;
 import dev.eoslint.analyzer.dialect.effect.call.StoreSetup;
+import dev.eoslint.analyzer.dialect.effect.condition.Operand;
+import dev.eoslint.analyzer.dialect.effect.condition.Operands;
+import dev.eoslint.analyzer.dialect.effect.condition.Rematch;
 import dev.eoslint.analyzer.dialect.effect.guard.Check;
 import dev.eoslint.analyzer.dialect.effect.guard.Checks;
 import dev.eoslint.analyzer.dialect.effect.guard.Computed;
@@ -30,6 +33,7 @@ import dev.eoslint.analyzer.dialect.effect.idempotency.WriteOperation;
 import dev.eoslint.analyzer.dialect.effect.origin.Label;
 import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
 import dev.eoslint.analyzer.dialect.effect.sql.BoundColumns;
+import dev.eoslint.analyzer.dialect.effect.sql.LimitedWrite;
 import dev.eoslint.analyzer.dialect.effect.sql.SqlClassifier;
 import dev.eoslint.analyzer.dialect.effect.sql.Statement;
 import dev.eoslint.analyzer.dialect.effect.sql.StatementShape;
@@ -96,12 +100,21 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
   }
 
   WriteDescription describe(Invocation invocation) {
+    LimitedWrite.Retry limited = limitedRetry(invocation.state());
+    if (limited != LimitedWrite.Retry.SAME_ROWS) {
+      return limited == LimitedWrite.Retry.NEXT_ROW
+          ? WriteDescription.add("a retry takes the next row that meets the condition")
+          : WriteDescription.unknown(Basis.SEEMS_REPEATABLE);
+    }
     WriteDescription write =
         operation(invocation).rewriting(writtenBack(invocation).map(column -> "'" + column + "'"));
     List<IdempotencyEvidence> evidence = new ArrayList<>();
-    guard(invocation)
-        .map(guard -> WriteDescription.conditionOn(guard, invocation.site()))
-        .ifPresent(evidence::add);
+    Rematch rematch = rematch(invocation.state());
+    if (statement.operation() == WriteOperation.ADD && rematch.isUnknown()) {
+      write = WriteDescription.unknown(Basis.SEEMS_REPEATABLE);
+    } else if (statement.operation() == WriteOperation.ADD) {
+      rematch.guard(invocation.site()).ifPresent(evidence::add);
+    }
     if (statement.insert().isPresent() || lacksKey(invocation)) {
       SecondRun.OtherKey key =
           lacksKey(invocation) ? SecondRun.OtherKey.NONE : SecondRun.OtherKey.UNSEEN;
@@ -141,22 +154,24 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
         origins, "a retry inserts a second row because '%s' generates its key"::formatted);
   }
 
-  /** In a Kafka transaction, a condition counts only if the statement changes what it tests. */
-  private Optional<String> guard(Invocation call) {
-    return statement
-        .guard()
-        .filter(
-            column ->
-                column.equals(Statement.NOT_EXISTS)
-                    || shape.assigns(column)
-                    || !KafkaTransactions.surround(call));
+  /** Returns whether a retry meets the statement's condition, whichever of its texts runs. */
+  private Rematch rematch(State state) {
+    List<String> texts = draft.sql().map(sql -> texts(sql, state)).orElseGet(List::of);
+    Stream<Statement> candidates =
+        texts.size() > 1 ? texts.stream().map(SqlClassifier::classify) : Stream.of(statement);
+    return Rematch.common(candidates.map(each -> each.rematch(operands(state))).toList());
   }
 
-  private boolean testsState(Invocation call) {
-    return KafkaTransactions.surround(call)
-        ? shape.updatedColumns().stream().anyMatch(shape::tests)
-            && IdempotencyNames.isState(shape.condition())
-        : IdempotencyNames.isState(shape.condition());
+  private LimitedWrite.Retry limitedRetry(State state) {
+    return onlyText(state)
+        .filter(any -> statement.operation() != WriteOperation.READ)
+        .map(text -> LimitedWrite.of(text, statement, operands(state)))
+        .orElse(LimitedWrite.Retry.SAME_ROWS);
+  }
+
+  private Function<String, Optional<Operand>> operands(State state) {
+    Operands operands = new Operands(Store.of(FailureDomain.RELATIONAL_DATABASE, table()), state);
+    return name -> new BoundParameters(draft, state).valueOf(name).map(operands::of);
   }
 
   /** Returns the column that is set to a value calculated from an earlier query of it. */
@@ -169,7 +184,7 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
             Computed.accumulated(state).filter(read -> read.store().mayBe(table)))
         .flatMap(read -> read.column().stream())
         .filter(column -> !IdempotencyNames.isBookkeeping(column))
-        .filter(column -> shape.assigns(column) && !testsState(invocation))
+        .filter(column -> shape.assigns(column) && rematch(state).holds())
         .findFirst();
   }
 
@@ -235,7 +250,10 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
     if (shape.deletes() || shape.marksDeleted()) {
       noteRemoval(store, call, invocation);
     }
-    WriteDetails details = details(invocation.state());
+    WriteDetails details =
+        rematch(invocation.state()).isUnknown()
+            ? details(invocation.state()).answering(WriteDetails.Answer.UNKNOWN)
+            : details(invocation.state());
     writeKind(judged.repetition(), invocation)
         .map(
             kind ->
@@ -338,12 +356,7 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
     } else if (shape.inserts() && statement.operation() == WriteOperation.SET) {
       return shape.replaces() ? Answer.SAME : Answer.NOT_INSERTED;
     }
-    boolean conditional =
-        guard(invocation).isPresent()
-            || shape.deletes()
-            || (shape.endsOwnCondition() && statement.operation() == WriteOperation.SET)
-            || (testsState(invocation) && statement.operation() != WriteOperation.ADD);
-    if (conditional) {
+    if (shape.deletes() || rematch(invocation.state()).fails()) {
       return Answer.NOT_MATCHED;
     }
     return shape.updatedColumns().isEmpty()
@@ -358,7 +371,7 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
    */
   private boolean upsertTellsRetry(Invocation call) {
     UpsertBranch branch = shape.upsertBranch();
-    return branch.endsOwnCondition()
+    return rematch(call.state()).fails()
         || branch.showsInResult()
         || (StoreSetup.shows(StoreSetup::countsChangedRows, call)
             && !branch.readsClock()

@@ -1,9 +1,12 @@
 package dev.eoslint.analyzer.dialect.effect.sql;
 
+import dev.eoslint.analyzer.dialect.effect.condition.Change;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -18,7 +21,7 @@ final class Assignments {
   /** A second execution finds the bound reached that the first one set. */
   private static final Set<String> BOUNDING = Set.of("greatest", "least");
 
-  private static final Set<String> DEFAULTING = Set.of("coalesce", "ifnull", "nvl", "isnull");
+  static final Set<String> DEFAULTING = Set.of("coalesce", "ifnull", "nvl", "isnull");
 
   /** One assignment. */
   private record Assignment(Token target, Tokens value) {}
@@ -50,8 +53,64 @@ final class Assignments {
     understood &= !clause.anyHoleBesidesValues();
   }
 
-  /** Returns the statement with these assignments under the condition {@code where}. */
-  Statement classify(Optional<String> table, Tokens where, Merging merging) {
+  Set<String> owners() {
+    return owners;
+  }
+
+  /** Returns what they do to each column, by {@link Token#column}. */
+  Map<String, Change> changes(SqlOperands operands) {
+    Map<String, Change> changes = new HashMap<>();
+    all.forEach(each -> changes.put(each.target().column(owners), changeBy(each, operands)));
+    return changes;
+  }
+
+  private Change changeBy(Assignment assignment, SqlOperands operands) {
+    Token target = assignment.target();
+    Tokens value = assignment.value().withoutCasts();
+    if (value.isTooDeep()) {
+      return Change.UNKNOWN;
+    } else if (!mentionsTarget(assignment)) {
+      return new Change(Change.Kind.SET, operands.of(value));
+    }
+    boolean joins = value.split("||").size() == 2;
+    List<Tokens> arguments = joins ? value.split("||") : operands(value);
+    List<Tokens> others = arguments.stream().filter(each -> !isOldValue(each, target)).toList();
+    if (arguments.size() == 2
+        && others.size() == 1
+        && !mentionsTarget(new Assignment(target, others.get(0)))) {
+      Change.Kind kind =
+          switch (joins ? "array_append" : value.function()) {
+            case "greatest" -> Change.Kind.RAISE;
+            case "least" -> Change.Kind.LOWER;
+            case "array_append" -> Change.Kind.ADD;
+            case "array_remove" -> Change.Kind.REMOVE;
+            default -> Change.Kind.UNKNOWN;
+          };
+      if (kind != Change.Kind.UNKNOWN) {
+        return new Change(kind, operands.of(others.get(0)));
+      } else if (DEFAULTING.contains(value.function())) {
+        return new Change(
+            Change.Kind.SET,
+            operands.of(isOldValue(arguments.get(0), target) ? value : others.get(0)));
+      }
+    }
+    return change(value, target).isPresent() ? Change.COUNTED : Change.UNKNOWN;
+  }
+
+  /**
+   * Returns the statement with these assignments under the condition {@code where}.
+   *
+   * @param inserted the row that an upsert inserts if there is none, by its columns
+   */
+  Statement classify(
+      Optional<String> table, Tokens where, Map<String, Tokens> inserted, Merging merging) {
+    return classify(table, where, merging)
+        .under(
+            List.of(
+                new ConditionalWrite(table.orElse(""), this, where, inserted, /* alone= */ true)));
+  }
+
+  private Statement classify(Optional<String> table, Tokens where, Merging merging) {
     List<Assignment> selfReferring = all.stream().filter(this::refersToItself).toList();
     if (understood && selfReferring.isEmpty()) {
       return Statement.repeats(table);
@@ -66,12 +125,7 @@ final class Assignments {
       Merging.Outcome outcome = combination(assignment, table.orElse(""), merging);
       repeats &= outcome == Merging.Outcome.SAME || onlyChooses(assignment);
       if (operator.isPresent() && outcome == Merging.Outcome.ACCUMULATES) {
-        String column = assignment.target().name();
-        List<Token> assigned = all.stream().map(Assignment::target).toList();
-        return Statement.adds(
-            described(column, operator.get()),
-            table,
-            new UpdateCondition(assignment.target(), assigned, owners).guard(where));
+        return Statement.adds(described(assignment.target().name(), operator.get()), table);
       }
     }
     return repeats ? Statement.repeats(table) : Statement.undecided(table);
@@ -103,7 +157,7 @@ final class Assignments {
    */
   private boolean onlyChooses(Assignment assignment) {
     Tokens value = assignment.value();
-    String function = function(value);
+    String function = value.function();
     return !refersToItself(assignment)
         || value.onlyName().isPresent()
         || ((BOUNDING.contains(function) || DEFAULTING.contains(function))
@@ -120,13 +174,18 @@ final class Assignments {
     };
   }
 
-  /** {@code VALUES(n)} is the new value, and a subquery has columns of its own. */
+  /** Returns whether the new value depends on the old one, other than as a lock's version does. */
   private boolean refersToItself(Assignment assignment) {
+    return mentionsTarget(assignment) && !Guess.LOCKING_COLUMN.matches(assignment.target().name());
+  }
+
+  /** {@code VALUES(n)} is the new value, and a subquery has columns of its own. */
+  private boolean mentionsTarget(Assignment assignment) {
     Tokens value = assignment.value();
     int index = 0;
     while (index < value.size()) {
       if (isSelf(value.get(index), assignment.target()) && !value.isSymbol(index + 1, "(")) {
-        return !Guess.LOCKING_COLUMN.matches(assignment.target().name());
+        return true;
       }
       boolean foreign =
           value.isSymbol(index, "(")
@@ -163,7 +222,7 @@ final class Assignments {
       }
     }
     List<Tokens> operands = operands(value);
-    return LibraryName.SQL_APPENDING_FUNCTION.matches(function(value))
+    return LibraryName.SQL_APPENDING_FUNCTION.matches(value.function())
             && operands.stream().anyMatch(each -> isOldValue(each, target))
         ? Optional.of("||")
         : operands.stream().flatMap(each -> change(each, target).stream()).findFirst();
@@ -173,7 +232,7 @@ final class Assignments {
    * Returns whether this is the old value of the column, or that with a default for {@code NULL}.
    */
   private boolean isOldValue(Tokens value, Token target) {
-    String function = function(value);
+    String function = value.function();
     boolean keepsValue =
         function.isEmpty() || function.equals("cast") || DEFAULTING.contains(function);
     return value.onlyName().filter(name -> isSelf(name, target)).isPresent()
@@ -182,7 +241,7 @@ final class Assignments {
 
   /** Returns the arguments of a call, or the operand of a cast or of parentheses. */
   private static List<Tokens> operands(Tokens value) {
-    String function = function(value);
+    String function = value.function();
     if (value.isSymbol(value.size() - 2, "::") && value.depth(value.size() - 2) == 0) {
       return List.of(value.split("::").get(0));
     } else if (function.equals("cast")) {
@@ -193,10 +252,5 @@ final class Assignments {
     return value.endsWithGroupAt(0) && !value.isWord(1, "SELECT")
         ? List.of(value.inside(0))
         : List.of();
-  }
-
-  /** Returns the name of the function if {@code value} is one call, or else the empty string. */
-  private static String function(Tokens value) {
-    return value.endsWithGroupAt(1) && value.get(0).isWord() ? value.get(0).name() : "";
   }
 }

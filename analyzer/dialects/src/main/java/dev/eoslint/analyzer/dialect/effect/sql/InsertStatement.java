@@ -86,8 +86,13 @@ final class InsertStatement {
     int start = keyword.getAsInt() + 1;
     int end = tokens.findAny(AFTER_CONFLICT, start);
 
+    List<Tokens> row = row();
+    Map<String, Tokens> inserted = new HashMap<>();
+    for (int index = 0; row.size() == columns.size() && index < row.size(); index++) {
+      inserted.put(columns.get(index), row.get(index));
+    }
     return new Assignments(tokens.between(start, end), owners)
-        .classify(table, tokens.condition(end), merging);
+        .classify(table, tokens.condition(end), inserted, merging);
   }
 
   private InsertedRow values() {

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.dialect.effect.sql;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -36,7 +37,7 @@ final class Merge {
                     branch.findAny(List.of("AND"), 0) + 1, branch.findAny(List.of("THEN"), 0));
         updates.add(
             new Assignments(branch.between(set + 1, end), owners)
-                .classify(table, condition, merging));
+                .classify(table, condition, Map.of(), merging));
       }
     }
     return Statement.together(updates, table);

@@ -1,9 +1,12 @@
 package dev.eoslint.analyzer.dialect.effect.sql;
 
+import dev.eoslint.analyzer.dialect.effect.condition.Operand;
+import dev.eoslint.analyzer.dialect.effect.condition.Rematch;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteOperation;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * What is known of an SQL statement.
@@ -12,7 +15,7 @@ import java.util.Optional;
  *     the schema
  * @param harm what a retry adds, without final period; empty if nothing shows that
  * @param table the table that it writes or, for queries, reads first
- * @param guard the column that a second execution would fail the condition on
+ * @param updates its updates of stored rows, with their conditions
  * @param insert what it inserts, when it is an insert without any provision for repetition
  * @param row the values of an insert
  */
@@ -20,20 +23,17 @@ public record Statement(
     WriteOperation operation,
     String harm,
     Optional<String> table,
-    Optional<String> guard,
+    List<ConditionalWrite> updates,
     Optional<Insert> insert,
     InsertedRow row) {
-
-  /** The guard of a statement whose condition is a subquery, and no column. */
-  public static final String NOT_EXISTS = "NOT EXISTS";
 
   private Statement(
       WriteOperation operation,
       String harm,
       Optional<String> table,
-      Optional<String> guard,
+      List<ConditionalWrite> updates,
       Optional<Insert> insert) {
-    this(operation, harm, table, guard, insert, InsertedRow.UNKNOWN);
+    this(operation, harm, table, updates, insert, InsertedRow.UNKNOWN);
   }
 
   /**
@@ -46,19 +46,19 @@ public record Statement(
   public record Insert(Optional<String> keyParameter, List<String> columns) {}
 
   static Statement undecided(Optional<String> table) {
-    return new Statement(WriteOperation.UNKNOWN, "", table, Optional.empty(), Optional.empty());
+    return new Statement(WriteOperation.UNKNOWN, "", table, List.of(), Optional.empty());
   }
 
   static Statement reads(Optional<String> table) {
-    return new Statement(WriteOperation.READ, "", table, Optional.empty(), Optional.empty());
+    return new Statement(WriteOperation.READ, "", table, List.of(), Optional.empty());
   }
 
   static Statement repeats(Optional<String> table) {
-    return new Statement(WriteOperation.SET, "", table, Optional.empty(), Optional.empty());
+    return new Statement(WriteOperation.SET, "", table, List.of(), Optional.empty());
   }
 
-  static Statement adds(String harm, Optional<String> table, Optional<String> guard) {
-    return new Statement(WriteOperation.ADD, harm, table, guard, Optional.empty());
+  static Statement adds(String harm, Optional<String> table) {
+    return new Statement(WriteOperation.ADD, harm, table, List.of(), Optional.empty());
   }
 
   static Statement plainInsert(Optional<String> newKey, Optional<String> table, Insert insert) {
@@ -66,7 +66,7 @@ public record Statement(
         newKey.isPresent() ? WriteOperation.ADD : WriteOperation.UNKNOWN,
         newKey.map(key -> "a retry inserts a second row because " + key).orElse(""),
         table,
-        Optional.empty(),
+        List.of(),
         Optional.of(insert));
   }
 
@@ -75,23 +75,31 @@ public record Statement(
     return WriteDescription.of(insert.isPresent() ? WriteOperation.INSERT : operation, harm);
   }
 
-  Statement withRow(InsertedRow values) {
-    return new Statement(operation, harm, table, guard, insert, values);
+  /**
+   * Returns whether a retry meets its condition again.
+   *
+   * @param parameters gives the value of a placeholder, by its name or its position from 1
+   */
+  public Rematch rematch(Function<String, Optional<Operand>> parameters) {
+    return Rematch.ofAny(updates.stream().map(update -> update.rematch(parameters)).toList());
   }
 
-  /** Returns what statements have in common of which one is executed; one may be guarded. */
+  Statement under(List<ConditionalWrite> conditions) {
+    return new Statement(operation, harm, table, conditions, insert, row);
+  }
+
+  Statement withRow(InsertedRow values) {
+    return new Statement(operation, harm, table, updates, insert, values);
+  }
+
+  /** Returns what statements have in common of which one is executed. */
   static Statement common(List<Statement> alternatives) {
     Statement first = alternatives.get(0);
     boolean agree = alternatives.stream().allMatch(each -> each.operation == first.operation);
-    return agree
-        ? alternatives.stream().filter(each -> each.guard.isPresent()).findFirst().orElse(first)
-        : undecided(Optional.empty());
+    return agree ? first : undecided(Optional.empty());
   }
 
-  /**
-   * Returns what several writes do. They do harm when one does; a condition on one of them is none
-   * on the others.
-   */
+  /** Returns what several writes do. They do harm when one does. */
   static Statement together(List<Statement> parts, Optional<String> table) {
     if (parts.size() == 1) {
       return parts.get(0);
@@ -106,10 +114,15 @@ public record Statement(
     if (unsafe.isEmpty()) {
       return repeats(table);
     }
-    boolean guarded = parts.stream().anyMatch(part -> part.guard.isPresent());
+    List<ConditionalWrite> updates =
+        unsafe.stream()
+            .flatMap(part -> part.updates.stream())
+            .map(ConditionalWrite::besideOthers)
+            .toList();
     return unsafe.stream()
-        .filter(part -> part.operation == WriteOperation.ADD && part.insert.isEmpty() && !guarded)
+        .filter(part -> part.operation == WriteOperation.ADD && part.insert.isEmpty())
         .findFirst()
+        .map(part -> part.under(updates))
         .orElseGet(() -> undecided(table));
   }
 }

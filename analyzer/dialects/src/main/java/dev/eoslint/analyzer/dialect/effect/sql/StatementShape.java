@@ -59,11 +59,6 @@ public final class StatementShape {
     return head().contains("+") || head().contains("-");
   }
 
-  /** Returns whether its condition mentions {@code column}. */
-  public boolean tests(String column) {
-    return unqualified(words.subList(head().size(), words.size())).contains(column);
-  }
-
   public boolean deletes() {
     return words.indexOf("delete") == 0;
   }
@@ -104,40 +99,6 @@ public final class StatementShape {
             sign ->
                 Collections.indexOfSubList(unqualified(head()), List.of(column, "=", column, sign))
                     >= 0);
-  }
-
-  /** Returns whether an {@code UPDATE} makes its own condition false, so that it matches once. */
-  public boolean endsOwnCondition() {
-    List<String> head = unqualified(head());
-    String condition =
-        " " + String.join(" ", unqualified(words.subList(head.size(), words.size()))) + " ";
-    return !condition.contains(" or ")
-        && updatedColumns().stream()
-            .anyMatch(
-                column -> {
-                  int value = Collections.indexOfSubList(head, List.of(column, "=")) + 2;
-                  return value < head.size()
-                      && testsFailedBy(column, head.get(value)).stream()
-                          .anyMatch(test -> condition.contains(" " + test + " "));
-                });
-  }
-
-  private static List<String> testsFailedBy(String column, String value) {
-    return switch (value) {
-      case "null" -> List.of(column + " is not null");
-      case "true", "1" ->
-          List.of(
-              column + " = false",
-              column + " = 0",
-              column + " is false",
-              column + " is not true",
-              column + " is null",
-              "not " + column,
-              column + " <> " + value,
-              column + " != " + value);
-      case "false", "0" -> List.of(column + " = true", column + " = 1", column + " is true");
-      default -> List.of(column + " is null");
-    };
   }
 
   private static List<String> unqualified(List<String> names) {

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.dialect.effect.sql;
 
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A token of SQL text.
@@ -9,8 +10,13 @@ import java.util.Optional;
  * @param kind what it is
  * @param text what is written; names without quotes, strings without content
  * @param content what stands between the quotes of a string
+ * @param position for a question mark its number from 1, for any other token its index
  */
-record Token(Kind kind, String text, Optional<String> content) {
+record Token(Kind kind, String text, Optional<String> content, int position) {
+
+  Token(Kind kind, String text, Optional<String> content) {
+    this(kind, text, content, 0);
+  }
 
   Token(Kind kind, String text) {
     this(kind, text, Optional.empty());
@@ -53,6 +59,23 @@ record Token(Kind kind, String text, Optional<String> content) {
     }
     return Optional.of(
         text.equals("?") ? Integer.toString(position) : text.replaceAll("[?:#{}]", ""));
+  }
+
+  /** Returns the name or position of a placeholder, without the options that MyBatis allows. */
+  String placeholder() {
+    return parameter(position).orElse("").split(",", -1)[0].strip();
+  }
+
+  /**
+   * Returns the column that a name stands for. The embedded fields {@code t.plate.value} and {@code
+   * t.credit.value} only end alike.
+   *
+   * @param owners the names that qualify the columns of the row, in lower case
+   */
+  String column(Set<String> owners) {
+    return qualifier().isEmpty() || owners.contains(qualifier())
+        ? name()
+        : qualifier() + "." + name();
   }
 
   /** Returns the last part of a name, in lower case. */

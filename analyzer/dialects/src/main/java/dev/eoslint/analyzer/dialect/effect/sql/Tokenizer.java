@@ -32,7 +32,13 @@ final class Tokenizer {
   }
 
   static List<Token> tokens(String text) {
-    return finished(text).tokens;
+    List<Token> numbered = new ArrayList<>();
+    int questionMarks = 0;
+    for (Token token : finished(text).tokens) {
+      int position = token.text().equals("?") ? ++questionMarks : numbered.size();
+      numbered.add(new Token(token.kind(), token.text(), token.content(), position));
+    }
+    return numbered;
   }
 
   /** Returns the offset of a quote, comment or parenthesis that is never closed. */

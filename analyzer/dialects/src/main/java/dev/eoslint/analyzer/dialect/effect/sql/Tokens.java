@@ -17,6 +17,9 @@ final class Tokens {
   /** Bounds the recursion over an expression. */
   private static final int MAX_DEPTH = 12;
 
+  private static final List<String> AFTER_CONDITION =
+      List.of("RETURNING", "ORDER", "LIMIT", "FETCH", "FOR", "DELETE");
+
   private final List<Token> tokens;
   private final int[] depths;
 
@@ -93,7 +96,7 @@ final class Tokens {
   /** Returns the condition of the first {@code WHERE} from {@code start}; no tokens without one. */
   Tokens condition(int start) {
     int where = findAny(List.of("WHERE"), start);
-    return between(where + 1, findAny(List.of("RETURNING", "ORDER", "LIMIT", "DELETE"), where));
+    return between(where + 1, findAny(AFTER_CONDITION, where));
   }
 
   /** Returns whether the keywords {@code words} follow one another anywhere. */
@@ -139,6 +142,62 @@ final class Tokens {
         outermost(index -> isSymbol(index, separator) || isWord(index, separator)).toArray());
   }
 
+  /**
+   * Returns the terms of a condition that {@code AND} or {@code OR} joins. The {@code AND} of
+   * {@code BETWEEN} joins none, and Cassandra's {@code IF} adds some.
+   */
+  List<Tokens> terms(String junction) {
+    boolean all = junction.equals("AND");
+    List<Integer> places = new ArrayList<>();
+    boolean inRange = false;
+    for (int index : outermost(any -> true).toArray()) {
+      if (all && inRange && isWord(index, "AND")) {
+        inRange = false;
+      } else if (isWord(index, junction)
+          || (all && isWord(index, "IF") && !isSymbol(index + 1, "("))) {
+        places.add(index);
+      }
+      inRange |= isWord(index, "BETWEEN");
+    }
+    return splitAt(places.stream().mapToInt(Integer::intValue).toArray());
+  }
+
+  /** Returns the queries in parentheses at any depth, the outer ones first. */
+  List<Tokens> subqueries() {
+    return IntStream.range(0, size())
+        .filter(index -> isSymbol(index, "(") && isWord(index + 1, "SELECT"))
+        .mapToObj(this::inside)
+        .toList();
+  }
+
+  /** Returns a value without its parentheses and casts, and without the colon before SpEL. */
+  Tokens withoutCasts() {
+    if (isTooDeep()) {
+      return this;
+    } else if (size() == 2 && isSymbol(0, ":")) {
+      return from(1);
+    } else if (isSymbol(size() - 2, "::") && depth(size() - 2) == 0) {
+      return split("::").get(0).withoutCasts();
+    } else if (function().equals("cast")) {
+      return inside(1).split("AS").get(0).withoutCasts();
+    }
+    return endsWithGroupAt(0) && !isWord(1, "SELECT") ? inside(0).withoutCasts() : this;
+  }
+
+  /** Returns the name of the function if this is one call, or else the empty string. */
+  String function() {
+    return endsWithGroupAt(1) && get(0).isWord() ? get(0).name() : "";
+  }
+
+  boolean hasParameter() {
+    return tokens.stream().anyMatch(token -> token.kind() == Token.Kind.PARAMETER);
+  }
+
+  /** Returns whether its nesting is unbalanced, or too deep to follow. */
+  boolean isTooDeep() {
+    return IntStream.of(depths).anyMatch(depth -> depth < 0 || depth > MAX_DEPTH);
+  }
+
   /** Returns the parts between the tokens at these places. */
   List<Tokens> splitAt(int[] separators) {
     List<Tokens> parts = new ArrayList<>();
@@ -175,7 +234,7 @@ final class Tokens {
    * a clause of some dialect, such as Cassandra's {@code IF}, which may guard the statement.
    */
   boolean isExpression() {
-    return IntStream.of(depths).allMatch(depth -> depth >= 0 && depth <= MAX_DEPTH)
+    return !isTooDeep()
         && !anyHoleBesidesValues()
         && (isEmpty() || endsOperand(size() - 1))
         && outermost(

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.dialect.effect.sql;
 
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -22,13 +23,14 @@ final class Update {
       return Statement.undecided(Optional.empty());
     }
     Tokens target = tokens.between(1, set.getAsInt());
-    Optional<String> table = firstNames(target).filter(name -> !name.equals("only")).findFirst();
+    Optional<String> table =
+        firstNames(target).filter(name -> !name.equals("only") && !name.equals("top")).findFirst();
     int end = tokens.findAny(AFTER_ASSIGNMENTS, set.getAsInt());
 
     Set<String> owners = new LinkedHashSet<>();
     firstNames(target).forEach(owners::add);
     return new Assignments(tokens.between(set.getAsInt() + 1, end), owners)
-        .classify(table, tokens.condition(end), merging);
+        .classify(table, tokens.condition(end), Map.of(), merging);
   }
 
   private static Stream<String> firstNames(Tokens target) {

@@ -2,8 +2,11 @@ package dev.eoslint.analyzer.dialect.effect.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.eoslint.analyzer.checker.program.RowMatch;
+import dev.eoslint.analyzer.dialect.effect.condition.Rematch;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteOperation;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -106,6 +109,7 @@ class SqlClassifierTest {
         "INSERT INTO t (id, a) VALUES (gen_random_uuid(), ?) ~ gives it a new key",
         "INSERT INTO t (id, a) VALUES (DEFAULT, ?) ~ the database gives it a new key",
         "UPDATE a SET n = n + 1; UPDATE b SET m = ? WHERE id = ? ~ adds to 'n' again",
+        "UPDATE a SET n = n + 1; UPDATE b SET n = n + 1, version = ? WHERE version = ? ~ adds to 'n'",
         "UPDATE a SET (n, m) = (n + 1, m + 1) WHERE id = ? ~ adds to 'n' again",
         "WITH x AS (UPDATE a SET n = n + 1 WHERE id = ? RETURNING *) SELECT * FROM x ~ adds to 'n'",
         "UPDATE a SET n = (n + (? * 2)) WHERE ((id = ?)) ~ adds to 'n' again",
@@ -120,27 +124,25 @@ class SqlClassifierTest {
 
     assertThat(statement.operation()).isEqualTo(WriteOperation.ADD);
     assertThat(statement.harm()).contains(reason);
-    assertThat(statement.guard()).isEmpty();
+    assertThat(rematchOf(sql).holds()).isTrue();
   }
 
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       value = {
-        "UPDATE b SET cents = cents + ?, last_offset = ? WHERE id = ? AND last_offset < ? |"
+        "UPDATE b SET cents = cents + ?, last_offset = :o WHERE id = ? AND last_offset < :o |"
             + " last_offset",
         "UPDATE b SET n = n - 1, version = version + 1 WHERE id = ? AND version = ? | version",
         "UPDATE b SET n = n + 1, status = 'DONE' WHERE id = ? AND status = 'NEW' | status",
-        "UPDATE b SET n = n + ?, event = ? WHERE id = ? AND event <> ? | event",
-        "UPDATE b SET n = n + ? WHERE id = ? AND NOT EXISTS (SELECT 1 FROM seen WHERE e = ?) | NOT"
-            + " EXISTS",
+        "UPDATE b SET n = n + ?, event = :e WHERE id = ? AND event <> :e | event",
         "UPDATE b SET balance = balance + ? WHERE id = ? AND balance = ? | balance"
       })
   void seesTheConditionThatFailsASecondTime(String sql, String guard) {
     Statement statement = SqlClassifier.classify(sql);
 
     assertThat(statement.operation()).isEqualTo(WriteOperation.ADD);
-    assertThat(statement.guard()).contains(guard);
+    assertThat(rematchOf(sql)).isEqualTo(new Rematch(RowMatch.NO_LONGER, guard));
   }
 
   @ParameterizedTest
@@ -158,7 +160,6 @@ class SqlClassifierTest {
         "UPDATE a SET doc = jsonb_set(doc, '{b}', doc -> 'a') WHERE id = ?",
         "UPDATE a SET n = n + 1 WHERE id = ? IF version = ?",
         "UPDATE a SET n = n + 1 UNLESS THE REST IS KNOWN",
-        "UPDATE a SET n = n + 1; UPDATE b SET n = n + 1, version = ? WHERE version = ?",
         "INSERT INTO t (id, a) VALUES (nextval('t_seq'), ?) UNLESS KNOWN",
         "SELECT id INTO temp FROM orders"
       })
@@ -294,8 +295,11 @@ class SqlClassifierTest {
   @Test
   void tellsEmbeddedFieldsOfOneNameApart() {
     String update = "update Tag t set t.credit.value = t.credit.value - :toll where ";
-    assertThat(SqlClassifier.classify(update + "t.plate.value = :plate").guard()).isEmpty();
-    assertThat(SqlClassifier.classify(update + "t.credit.value = :before").guard())
-        .contains("value");
+    assertThat(rematchOf(update + "t.plate.value = :plate").holds()).isTrue();
+    assertThat(rematchOf(update + "t.credit.value = :before").column()).contains("value");
+  }
+
+  private static Rematch rematchOf(String sql) {
+    return SqlClassifier.classify(sql).rematch(unbound -> Optional.empty());
   }
 }

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.checker.machine;
 
 import dev.eoslint.analyzer.checker.machine.StoredColumns.Cell;
+import dev.eoslint.analyzer.checker.program.RowMatch;
 import dev.eoslint.analyzer.checker.program.Selection;
 import dev.eoslint.analyzer.checker.program.Selection.Criterion;
 import dev.eoslint.analyzer.checker.program.Selection.Operator;
@@ -10,22 +11,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Whether the row of a record meets the criteria of a query after the writes for that record. */
-enum RowMatch {
-  NO_LONGER,
-  UNKNOWN,
-  MATCHES,
-  /** No write has changed a column that the query tests. */
-  AS_BEFORE;
+/** Evaluates the criteria of a query on the row of a record, after the writes for that record. */
+final class RowCriteria {
 
-  /** Returns the first of these constants that applies to some criterion. */
+  private RowCriteria() {}
+
+  /** Returns whether the row passes all criteria. */
   static RowMatch of(Selection query, Map<String, Cell> columns) {
     return query.criteria().stream()
         .flatMap(
             criterion ->
                 Stream.ofNullable(columns.get(criterion.column())).map(cell -> of(criterion, cell)))
         .min(Comparator.naturalOrder())
-        .orElse(AS_BEFORE);
+        .orElse(RowMatch.AS_BEFORE);
   }
 
   /**
@@ -35,11 +33,11 @@ enum RowMatch {
   private static RowMatch of(Criterion criterion, Cell cell) {
     Optional<Boolean> passes = passes(criterion, cell);
     if (passes.orElse(false)) {
-      return MATCHES;
+      return RowMatch.MATCHES;
     } else if (!cell.overwrites() || (criterion.isOfKey() && cell.constant().isEmpty())) {
-      return AS_BEFORE;
+      return RowMatch.AS_BEFORE;
     }
-    return passes.isPresent() ? NO_LONGER : UNKNOWN;
+    return RowMatch.of(passes);
   }
 
   private static Optional<Boolean> passes(Criterion criterion, Cell cell) {
@@ -57,7 +55,7 @@ enum RowMatch {
                               .map(StoredColumns::literal)
                               .anyMatch(value::equals)
                           == (criterion.operator() == Operator.IN));
-      case OTHER -> Optional.empty();
+      case LESS, AT_MOST, GREATER, AT_LEAST, OTHER -> Optional.empty();
     };
   }
 }
