@@ -25,6 +25,10 @@ public final class Schema {
 
   private static final Pattern SCHEMA_PLACEHOLDER = Pattern.compile("\\$\\{[^{}]*+}\\.");
 
+  /** What may stand before {@code TABLE} for a table whose rows outlast the transaction. */
+  private static final Set<String> TABLE_OPTIONS =
+      Set.of("or", "replace", "unlogged", "cached", "memory", "column", "transient");
+
   private final Set<String> created = new HashSet<>();
 
   /** They lose their keys once they are created again, as a clean-up script may never run. */
@@ -79,10 +83,19 @@ public final class Schema {
             .forEach(it -> dropped.add(wordAt(it, 0)));
       } else if (statement.isWord(0, "RENAME") && statement.isWord(1, "TABLE")) {
         statement.from(2).split(",").forEach(it -> rename(wordAt(it, 0), wordAt(it, 2)));
-      } else if (statement.isWord(1, "TABLE")) {
-        readTable(statement, nameIndex(statement, 1));
+      } else if (statement.isWord(afterOptions(statement), "TABLE")) {
+        readTable(statement, nameIndex(statement, afterOptions(statement)));
       }
     }
+  }
+
+  /** Returns where the kind of object is named, as after {@code CREATE UNLOGGED}. */
+  private static int afterOptions(Tokens statement) {
+    int index = 1;
+    while (TABLE_OPTIONS.contains(wordAt(statement, index))) {
+      index++;
+    }
+    return index;
   }
 
   /** Returns whether {@code columns} cover a unique key, or nothing if the table is not known. */

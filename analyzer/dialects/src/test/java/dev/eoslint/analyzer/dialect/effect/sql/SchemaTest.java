@@ -29,4 +29,14 @@ class SchemaTest {
     assertThat(schema.read(statement + INBOX)).isEmpty();
     assertThat(schema.hasKeyWithin("inbox", List.of("id"))).contains(true);
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UNLOGGED", "OR REPLACE", "CACHED"})
+  void readsATableWithOptions(String options) {
+    Schema schema = new Schema();
+
+    schema.read("CREATE " + options + " TABLE staging (id INT);");
+
+    assertThat(schema.hasKeyWithin("staging", List.of("id"))).contains(false);
+  }
 }
