@@ -68,6 +68,12 @@ record GeneratedValues() implements CallObserver, FlowTracker {
 
     } else if (result.asValue() instanceof Value.Random && isDate(call)) {
       return AbstractValue.derivedFrom(result.sources());
+    } else if (result.asValue() instanceof Value.Random random && Chance.draws(call)) {
+      // The label outlasts what loses the value itself: formatting, a builder, the choice of a
+      // letter.
+      return Label.GENERATED.on(result, call.site(), random.evidence(), call.state());
+    } else if (picksByChance(call)) {
+      return result.withSources(call.argumentOrOpaque(0).sources());
     } else if (call.typeName().startsWith("java.util.concurrent.atomic.")) {
       return steppedField(call)
           .map(
@@ -124,6 +130,16 @@ record GeneratedValues() implements CallObserver, FlowTracker {
             .attribute(call.argumentOrOpaque(0), PATTERN)
             .flatMap(AbstractValue::text)
             .filter(pattern -> !pattern.contains("mm"))
+            .isPresent();
+  }
+
+  /** Returns whether a call takes a letter or an element at a random position. */
+  private static boolean picksByChance(Invocation call) {
+    return (call.method().equals("charAt") || call.method().equals("get"))
+        && call.argumentOrOpaque(0).asValue() instanceof Value.Random
+        && Label.GENERATED
+            .among(call.argumentOrOpaque(0).sources(), call.state())
+            .findAny()
             .isPresent();
   }
 

@@ -212,7 +212,10 @@ final class TextSemantics implements LibrarySemantics {
             !conversion.contains("$")
                 && next < arguments.size()
                 && Provenance.isComputedAlike(arguments.get(next).asValue());
-        parts.add(alike ? AbstractValue.of(CommonPart.COMPUTED.value()) : AbstractValue.opaque());
+        parts.add(
+            alike
+                ? AbstractValue.of(CommonPart.COMPUTED.value())
+                : AbstractValue.derivedFrom(AbstractValue.union(arguments)));
         next += conversion.contains("$") ? 0 : 1;
       }
     }

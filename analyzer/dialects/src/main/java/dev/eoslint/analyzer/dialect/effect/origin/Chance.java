@@ -46,7 +46,8 @@ public record Chance() implements PathFact {
         .anyMatch(field -> isIn(field, state));
   }
 
-  private static boolean draws(Invocation call) {
+  /** Returns whether a call draws a random number. */
+  public static boolean draws(Invocation call) {
     return call.calls("java.lang.Math", "random")
         || (call.method().startsWith("next")
             && (call.typeName().endsWith("Random")
