@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,24 +53,53 @@ final class Lookups {
     return readOffsets;
   }
 
-  /** An inbox only holds what the pipeline has written, so a lookup of many ids finds just that. */
+  /**
+   * Answers a lookup of the ids of a batch, if the code branches on its result and then stores such
+   * rows. Those are marks, so it finds just what the pipeline has written.
+   */
   Optional<Val> marksAmong(Step.Access access, Step step, LibraryCall call, Durable state) {
     Step.Check check = access.check();
-    if (check == null
-        || step.isWork()
-        || !Guess.LOOKUP_BY_IDS.matches(call.method())
-        || !Guess.INBOX_STORE.matches(check.store())
-        || !(call.argument(0) instanceof Aggregate ids)
-        || ids.elements().stream()
-            .anyMatch(id -> Integer.bitCount(Data.of("", id).records()) != 1)) {
+    if (check == null || step.isWork() || !check.guards() || check.byState() || check.scalar()) {
       return Optional.empty();
     }
-    return Optional.of(
-        Values.list(
-            ids.elements().stream()
-                .map(id -> check(check, step, call, Data.of("", id), List.of(), state))
-                .filter(row -> row instanceof Data found && found.is(Data.YES))
-                .toList()));
+    return idsGivenTo(call)
+        .map(
+            ids ->
+                Values.list(
+                    ids.stream()
+                        .flatMap(id -> markOf(id, check, step, call, state).stream())
+                        .toList()));
+  }
+
+  /** Returns the elements of the first collection that holds a value for each of some records. */
+  private static Optional<List<Val>> idsGivenTo(LibraryCall call) {
+    return call.arguments().stream()
+        .flatMap(
+            given ->
+                Values.entries(given)
+                    .map(named -> named.values().stream())
+                    .orElseGet(() -> Stream.of(given)))
+        .filter(Aggregate.class::isInstance)
+        .map(ids -> ((Aggregate) ids).elements())
+        .filter(
+            ids -> ids.stream().allMatch(id -> Integer.bitCount(Data.of("", id).records()) == 1))
+        .findFirst();
+  }
+
+  /**
+   * Returns the row that is stored under an id, or the id itself if the query only selects that.
+   */
+  private Optional<Val> markOf(
+      Val id, Step.Check check, Step step, LibraryCall call, Durable state) {
+    Data key = Data.of("", id);
+    String returned = WriteDetails.columnName(check.returned());
+    if (check.selection().criteria().stream()
+        .anyMatch(test -> test.isOfKey() && test.column().equals(returned))) {
+      return find(check.store(), key, step, state, row -> row.change() != Change.DELETE)
+          .map(row -> id);
+    }
+    return Optional.of(check(check, step, call, key, List.of(), state))
+        .filter(row -> row instanceof Data found && found.is(Data.YES));
   }
 
   /** Returns the answer of a lookup, or of a write that says whether it has changed anything. */

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.checker.program.AroundAdvice;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.checker.program.Step.Change;
 import dev.eoslint.analyzer.checker.program.WriteDetails;
+import dev.eoslint.analyzer.checker.value.Aggregate;
 import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.Failure;
 import dev.eoslint.analyzer.checker.value.Thrown;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Simulates calls to systems outside Kafka, such as databases and HTTP services. It injects their
@@ -280,7 +282,7 @@ final class Stores {
     Map<String, Val> columns =
         machine.loadedRows.columnsAt(new Durable.Key(write.store(), record.index()));
     machine.run.fieldsWalked += columns.size();
-    entityIn(rows)
+    entityOf(record, rows)
         .ifPresent(
             entity -> {
               machine.run.storedTypes.add(entity.type());
@@ -296,6 +298,19 @@ final class Stores {
                     || value instanceof Val.Num
                     || value instanceof Val.Offset));
     return columns;
+  }
+
+  /** Returns the entity that a write is given, or the one among several that is for this record. */
+  private static Optional<Instance> entityOf(Rec record, List<List<Val>> rows) {
+    return rows.stream()
+        .flatMap(List::stream)
+        .flatMap(
+            operand -> operand instanceof Aggregate all ? all.elements().stream() : Stream.empty())
+        .filter(
+            each -> each instanceof Instance && Data.of("", each).records() == 1 << record.index())
+        .map(Instance.class::cast)
+        .findFirst()
+        .or(() -> entityIn(rows));
   }
 
   private static Optional<Instance> entityIn(List<List<Val>> rows) {

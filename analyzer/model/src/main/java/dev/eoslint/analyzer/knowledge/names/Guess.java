@@ -104,7 +104,7 @@ public enum Guess {
   KEY_METHOD,
   INBOX_NAME,
   INBOX_STORE,
-  LOOKUP_BY_IDS,
+
   OFFSET_TABLE,
 
   LOCKING_FIELD,

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.typestate.PathFact;
 import dev.eoslint.analyzer.facts.CallMeanings.Place;
@@ -13,6 +14,7 @@ import dev.eoslint.analyzer.model.FailureDomain;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.PassGrounds;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -87,6 +89,9 @@ public final class GuardLedger {
   /** The columns that some path calculates from their old value. */
   private final Set<Check> amounts = new HashSet<>();
 
+  /** The lookups that are given a collection of keys, whose result the code searches for each. */
+  private final Set<Site> byManyKeys = new HashSet<>();
+
   private final Releases releases = new Releases();
   private final SkippedMarks skippedMarks = new SkippedMarks();
   private final Set<Guard> taken = new HashSet<>();
@@ -151,6 +156,11 @@ public final class GuardLedger {
   void addCheck(Check check, Invocation call) {
     frames.putIfAbsent(new Place(check.site(), check.path()), call.frame());
     releases.addCheck(check, call);
+    if (call.arguments().stream()
+            .anyMatch(keys -> !call.state().objects(keys, HeapObject.Sequence.class).isEmpty())
+        && call.type().flatMap(JavaType::symbol).isPresent()) {
+      byManyKeys.add(check.site());
+    }
     if ((check.kind() == Check.Kind.STATE_LOOKUP || !call.arguments().isEmpty())
         && !ValueOrigins.ofAll(call.arguments(), call.state()).parts().contains(Origin.RECORD)
         && !(call.arguments().size() == 1
@@ -359,7 +369,9 @@ public final class GuardLedger {
     }
     return optional.test(check)
         ? rejected(found, "'%s' checks for a duplicate on one branch only".formatted(check.call()))
-        : isProven(check) && guard.asksForMark() && !guard.missesState()
+        : isProven(check)
+                && (guard.asksForMark() || byManyKeys.contains(check.site()))
+                && !guard.missesState()
             ? found.giving(PassGrounds.OfCall.DUPLICATE_CHECK)
             : found;
   }

@@ -20,6 +20,7 @@ import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.knowledge.library.LibraryTypes;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Effect.Basis;
 import dev.eoslint.analyzer.model.EffectKind;
@@ -27,6 +28,7 @@ import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Queries that Spring Data repositories declare by name or by annotation. */
@@ -184,7 +186,28 @@ record SpringDataQueries(EffectReporter reporter) {
         Check.lookup(invocation.method() + " " + condition, call, storeOf(repository), invocation)
             .selecting(rows);
     method.ifPresent(finder -> SelectedRows.note(query, finder, invocation));
+    Optional<String> column =
+        sql.flatMap(text -> text.shape().onlyColumn())
+            .map(name -> name.substring(name.lastIndexOf('.') + 1));
+    if (column.isPresent() && holdsPlainValues(typed)) {
+      return Checks.resultOf(query.ofColumn(column.get(), query.kind()), typed, invocation);
+    }
     return Checks.resultOf(query, typed, invocation);
+  }
+
+  /** Returns whether a result is a collection of ids or other values, and not of entities. */
+  private static boolean holdsPlainValues(AbstractValue result) {
+    return result
+        .typeIfOpaque()
+        .filter(type -> LibraryTypes.isCollection(type.name()))
+        .flatMap(JavaType::elementType)
+        .filter(SpringDataQueries::isPlain)
+        .isPresent();
+  }
+
+  private static boolean isPlain(JavaType type) {
+    return LibraryName.NUMBER_TYPE.matches(type.simpleName())
+        || Set.of("String", "UUID").contains(type.simpleName());
   }
 
   private static Optional<Annotation> annotation(MethodSymbol method, String simpleName) {
@@ -238,15 +261,7 @@ record SpringDataQueries(EffectReporter reporter) {
   private static boolean isGivenId(Invocation call) {
     AbstractValue argument = call.argumentOrOpaque(0);
     return argument instanceof AbstractValue.Scalar
-        || argument
-            .typeIfOpaque()
-            .map(JavaType::simpleName)
-            .filter(
-                type ->
-                    LibraryName.NUMBER_TYPE.matches(type)
-                        || type.equals("String")
-                        || type.equals("UUID"))
-            .isPresent();
+        || argument.typeIfOpaque().filter(SpringDataQueries::isPlain).isPresent();
   }
 
   private static JavaType generic(String name, JavaType argument) {
