@@ -82,6 +82,9 @@ final class Heap {
       Val column = machine.loadedRows.column(data, slot);
       noteStatus(slot, column);
       return Optional.of(column);
+    } else if (owner instanceof Data part
+        && machine.loadedRows.columnOfPart(part, slot).isPresent()) {
+      return machine.loadedRows.columnOfPart(part, slot);
     }
     boolean ambientOwner =
         owner instanceof Instance
@@ -135,6 +138,7 @@ final class Heap {
   void write(Val owner, Slot slot, Val value) {
     if (owner instanceof Data data && data.records() != 0) {
       machine.loadedRows.noteChange(data);
+      machine.loadedRows.setColumnOfPart(data, slot, value);
       noteChange(data.records(), slot.name(), Data.of("", value).symbol());
       if ((data.fields() & Data.WHOLE) != 0) {
         assignToRecord(slot.name(), value);

@@ -54,6 +54,15 @@ final class LoadedRows {
   /** The entity from which each column was read. */
   private final Map<Data, Data> owners = new HashMap<>();
 
+  /** An object in a field of a loaded entity. Its fields are columns too. */
+  private record Part(Data entity, String path) {
+    Slot column(Slot field) {
+      return new Slot("", path + "." + field.name(), field.isTransient());
+    }
+  }
+
+  private final Map<Data, Part> parts = new HashMap<>();
+
   private final Set<String> unsaved = new HashSet<>();
 
   LoadedRows(Machine machine) {
@@ -189,6 +198,7 @@ final class LoadedRows {
             : read;
     if (!field.isTransient()) {
       owners.put(column, entity);
+      parts.put(column, new Part(entity, name));
     }
     Row row = machine.lookups.read(keyOf(store, entity), machine.durable);
     return entity.is(Data.YES) && row != null && (row.fields() & Data.fieldOf(name)) != 0
@@ -289,6 +299,19 @@ final class LoadedRows {
 
   private boolean isFound(Data answer) {
     return answer.is(Data.YES) && !answer.is(Data.SCALAR) && isLoaded(answer);
+  }
+
+  /** Returns what this or an earlier delivery has put into a field of a part of an entity. */
+  Optional<Val> columnOfPart(Data object, Slot field) {
+    return Optional.ofNullable(parts.get(object))
+        .map(part -> columnsOf(part.entity).get(part.column(field).name()));
+  }
+
+  void setColumnOfPart(Data object, Slot field, Val value) {
+    Part part = parts.get(object);
+    if (part != null) {
+      setColumn(part.entity, part.column(field), value);
+    }
   }
 
   void setColumn(Data entity, Slot field, Val value) {

@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
 import dev.eoslint.analyzer.dialect.effect.idempotency.SecondRun;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteOperation;
+import dev.eoslint.analyzer.dialect.effect.origin.GeneratedId;
 import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.jdk.TemporaryFiles;
@@ -53,7 +54,12 @@ record StoreWrites(Invocation call, Draft draft) {
   WriteDescription stores(WriteOperation operation, Optional<Draft> object, String harm) {
     Draft stored = object.orElseGet(Draft::empty);
     Optional<ValueOrigins> id =
-        stored.identity().map(value -> ValueOrigins.of(value, call.state()));
+        stored
+            .identity()
+            .map(
+                value ->
+                    GeneratedId.inKey(
+                        ValueOrigins.of(value, call.state()), value.sources(), "", call.state()));
     if ((object.isEmpty() || stored.isPartlyUnseen())
         && id.filter(ValueOrigins::changesOnRetry).isEmpty()) {
       return WriteDescription.unknown(

@@ -70,7 +70,15 @@ final class MapSemantics implements LibrarySemantics {
   static ConfigMap copyOf(AbstractValue source, Invocation invocation) {
     return ConfigMap.of(source, invocation.state())
         .map(ConfigMap::withoutDefaults)
-        .orElseGet(() -> ConfigMap.unknown(source, invocation.site()));
+        .orElseGet(() -> unknownCopyOf(source, invocation.site()));
+  }
+
+  /** The entries are not known, but they hold the data of {@code source}. */
+  private static ConfigMap unknownCopyOf(AbstractValue source, Site use) {
+    ConfigMap copy = ConfigMap.unknown(source, use);
+    return source.sources().isEmpty()
+        ? copy
+        : copy.withOther(AbstractValue.derivedFrom(source.sources()));
   }
 
   /** The narrowest place in the argument list: the line of the value if it is written there. */

@@ -28,8 +28,10 @@ import dev.eoslint.analyzer.model.PassGrounds;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.UnreadCall;
 import dev.eoslint.analyzer.symbols.JavaType;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -44,6 +46,7 @@ public final class EffectReporter implements CallObserver {
   private final Set<Site> reported = new HashSet<>();
   private final Set<Site> settled = new HashSet<>();
   private final Set<Site> committed = new HashSet<>();
+  private final Map<Site, BooleanSupplier> mayHaveId = new HashMap<>();
 
   /** Where the publishers were created whose effects a later call has taken over. */
   private final Set<Site> subscribed = new HashSet<>();
@@ -201,11 +204,26 @@ public final class EffectReporter implements CallObserver {
           judged.reason(),
           evidence,
           path,
-          withdrawn ? Basis.CODE : judged.basis(),
+          withdrawn ? Basis.CODE : basisOf(judged, site),
           declarable,
           WriteJudge.failsOnRetry(site, repetition, evidence),
           grounds);
     };
+  }
+
+  /**
+   * Says that the object of a save may have a stored id if {@code hasId} holds once all code has
+   * run.
+   */
+  public void mayOverwriteIf(BooleanSupplier hasId, Site save) {
+    mayHaveId.put(save, hasId);
+  }
+
+  private Basis basisOf(Judgement judged, Site call) {
+    return judged.basis() == Basis.UNKNOWN_ID
+            && mayHaveId.getOrDefault(call, () -> false).getAsBoolean()
+        ? Basis.SEEMS_REPEATABLE
+        : judged.basis();
   }
 
   private static boolean stopsRetry(IdempotencyEvidence guard) {

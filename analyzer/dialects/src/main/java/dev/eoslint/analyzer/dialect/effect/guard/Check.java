@@ -114,7 +114,7 @@ public record Check(
     return kind == Kind.LOOKUP && Words.joined(call).endsWith("by" + Words.joined(field));
   }
 
-  boolean readsSameRowAs(Check other) {
+  public boolean readsSameRowAs(Check other) {
     return site.equals(other.site) && path.equals(other.path);
   }
 

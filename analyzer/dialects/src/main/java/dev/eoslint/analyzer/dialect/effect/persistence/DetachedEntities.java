@@ -13,7 +13,6 @@ import dev.eoslint.analyzer.facts.CallMeanings.Place;
 import dev.eoslint.analyzer.facts.CallMeanings.UnsavedChange;
 import dev.eoslint.analyzer.facts.TransactionBoundary;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
-import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -52,17 +51,13 @@ final class DetachedEntities {
   }
 
   /** Notes an assignment to a column, which is placed at the call of the entity's method. */
-  void changed(Check column, boolean accumulates, Invocation assignment) {
+  void changed(Check column, TypeSymbol entity, boolean accumulates, Invocation assignment) {
     Place query = new Place(column.site(), column.path());
-    Optional<TypeSymbol> entity =
-        assignment
-            .type()
-            .flatMap(JavaType::symbol)
-            .filter(type -> type.declaration().annotation("Entity").isPresent());
-    if (entity.isEmpty() || !isDetached(query, assignment.frame())) {
+    if (entity.declaration().annotation("Entity").isEmpty()
+        || !isDetached(query, assignment.frame())) {
       return;
     }
-    assignment.state().addFact(new Changed(query, entity.get()));
+    assignment.state().addFact(new Changed(query, entity));
     Place place = Place.of(assignment.site(), assignment.frame());
     StoreLog.changesDetached(
         place,

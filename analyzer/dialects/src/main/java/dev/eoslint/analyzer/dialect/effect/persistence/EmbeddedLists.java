@@ -15,12 +15,12 @@ import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.knowledge.library.LibraryTypes;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
-import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Follows the collections in loaded entities, which change in place and without an assignment. */
@@ -56,6 +56,7 @@ final class EmbeddedLists {
   }
 
   private final GuardLedger ledger;
+  private final EmbeddedCounters counters = new EmbeddedCounters();
   private final Map<Check, Kind> kinds = new HashMap<>();
 
   /**
@@ -68,11 +69,32 @@ final class EmbeddedLists {
     this.ledger = ledger;
   }
 
-  void read(Check column, TypeSymbol owner) {
+  void read(Check column, Variable field) {
     if (column.kind() == Check.Kind.UNTRACKED) {
-      Variable field = owner.field(column.column().orElseThrow()).orElseThrow().declaration();
       kinds.put(column, Kind.of(field));
     }
+  }
+
+  /**
+   * Sees a library call, and returns the collection in which, or in whose copy, it changes an entry
+   * by some amount.
+   */
+  Optional<Check> accumulatedBy(Invocation call) {
+    return receiverOf(call)
+        .filter(
+            collection ->
+                counters.accumulates(collection, call)
+                    && !call.state().allStatuses(Emptied.class).contains(new Emptied(collection)));
+  }
+
+  /** Returns the stored collection on which, or on whose copy, a call is made. */
+  Optional<Check> receiverOf(Invocation call) {
+    if (kinds.isEmpty() || call.receiver().isEmpty()) {
+      return Optional.empty();
+    }
+    return Checks.among(Sources.of(call.receiver().get(), call.state()), call.state()).stream()
+        .filter(kinds::containsKey)
+        .reduce((outer, inner) -> inner);
   }
 
   /**

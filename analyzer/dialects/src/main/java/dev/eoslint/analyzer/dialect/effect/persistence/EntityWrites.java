@@ -268,6 +268,9 @@ public final class EntityWrites implements ThirdPartySemantics {
         && WriteJudge.judge(write).grounds().isPresent()) {
       write = write.basedOn(Basis.GIVEN_KEY);
     }
+    if (write.basis() == Basis.UNKNOWN_ID && written.mayBringIdentifier()) {
+      reporter.mayOverwriteIf(() -> loaded.published().include(store), invocation.site());
+    }
     AbstractValue returned =
         happens(modified.isPresent() ? target.asUpdate() : target, write, result, invocation);
     if (!tracked) {
@@ -294,6 +297,7 @@ public final class EntityWrites implements ThirdPartySemantics {
       if (written.isGivenLostIdentifier()) {
         StoreLog.losesId(invocation);
       }
+      loaded.published().saved(entity, store, invocation.state());
       if (written.hasUntracedKey()) {
         StoreLog.doubtsKey(invocation);
       }

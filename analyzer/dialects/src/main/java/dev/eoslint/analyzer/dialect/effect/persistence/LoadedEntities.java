@@ -13,6 +13,7 @@ import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
 import dev.eoslint.analyzer.dialect.effect.origin.Chance;
 import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
+import dev.eoslint.analyzer.dialect.effect.persistence.EntityParts.Holder;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.AbstractValue.Opaque;
 import dev.eoslint.analyzer.engine.domain.Frame;
@@ -62,6 +63,7 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
   }
 
   private final EntityMappings mappings;
+  private final EntityParts parts;
   private final EffectReporter reporter;
   private final EntityCallbacks callbacks;
   private final Set<Check> savedExplicitly = new HashSet<>();
@@ -74,6 +76,7 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
 
   private final DetachedEntities detached = new DetachedEntities();
   private final KeptValues kept = new KeptValues();
+  private final PublishedRows published = new PublishedRows();
   private final CascadedChildren children;
   private final EmbeddedLists lists;
 
@@ -82,8 +85,13 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
     this.callbacks = callbacks;
     this.mappings = mappings;
     this.reporter = reporter;
+    this.parts = new EntityParts(mappings);
     this.children = new CascadedChildren(mappings, reporter);
     this.lists = new EmbeddedLists(reporter.ledger());
+  }
+
+  PublishedRows published() {
+    return published;
   }
 
   DetachedEntities detached() {
@@ -94,12 +102,29 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
   public void observe(Invocation invocation) {
     detached.given(invocation);
     if (invocation.method().equals("detach") && invocation.typeName().endsWith(".EntityManager")) {
-      query(invocation.argumentOrOpaque(0), invocation.state())
+      parts
+          .queryOf(invocation.argumentOrOpaque(0), invocation.state())
           .ifPresent(row -> invocation.state().addFact(new Detached(row)));
     }
     kept.observe(invocation);
+    published.observe(invocation);
     children.observe(invocation);
-    lists.observe(invocation).forEach(list -> invocation.state().addFact(new Modified(list)));
+    for (Check list : lists.observe(invocation)) {
+      invocation.state().addFact(new Modified(list));
+    }
+    lists.accumulatedBy(invocation).ifPresent(map -> entryAccumulated(map, invocation));
+  }
+
+  private void entryAccumulated(Check collection, Invocation change) {
+    boolean inPlace =
+        change.receiver().stream()
+            .flatMap(each -> each.alternatives().stream())
+            .anyMatch(Opaque.class::isInstance);
+    if (inPlace) {
+      parts.ownerOf(collection).ifPresent(holder -> accumulated(collection, holder, change));
+    } else {
+      change.state().addFact(new Computed.Accumulated(collection));
+    }
   }
 
   @Override
@@ -163,18 +188,40 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
     return Computed.label(result, state);
   }
 
+  /** Labels what is read from a copy of a stored map as a value of that column. */
+  @Override
+  public AbstractValue modelledResult(Invocation call, AbstractValue result) {
+    return result instanceof Opaque && EmbeddedCounters.readsEntry(call)
+        ? lists
+            .receiverOf(call)
+            .map(map -> result.withSources(Set.of(Checks.label(map, call.state()))))
+            .orElse(result)
+        : result;
+  }
+
   @Override
   public Set<Integer> fieldRead(Opaque owner, String field, State state) {
-    Optional<Check> column = column(owner, field, state);
-    column.ifPresent(it -> children.read(it, owner.type().flatMap(JavaType::symbol).orElseThrow()));
-    column.ifPresent(it -> lists.read(it, owner.type().flatMap(JavaType::symbol).orElseThrow()));
-    return column.map(it -> Set.of(Checks.label(it, state))).orElseGet(Set::of);
+    Holder holder = holderOf(owner, field, state).orElse(null);
+    if (holder == null) {
+      return Set.of();
+    }
+    Check column = column(holder, owner, field);
+    if (holder.prefix().isEmpty()) {
+      children.read(column, holder.entity());
+    }
+    fieldOf(owner, field)
+        .ifPresent(
+            declared -> {
+              parts.read(column, holder, declared);
+              lists.read(column, declared.declaration());
+            });
+    return Set.of(Checks.label(column, state));
   }
 
   @Override
   public void fieldWritten(Invocation assignment) {
-    column(assignment.receiver().orElseThrow(), assignment.method(), assignment.state())
-        .ifPresentOrElse(column -> written(column, assignment), () -> copyWritten(assignment));
+    holderOf(assignment.receiver().orElseThrow(), assignment.method(), assignment.state())
+        .ifPresentOrElse(holder -> written(holder, assignment), () -> copyWritten(assignment));
   }
 
   /**
@@ -189,19 +236,21 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
         .forEach(row -> recomputed.add(new Query(row, assignment)));
   }
 
-  private void written(Check column, Invocation assignment) {
+  private void written(Holder holder, Invocation assignment) {
+    Check column = column(holder, assignment.receiver().orElseThrow(), assignment.method());
     boolean accumulates =
-        accumulates(column, assignment.arguments().get(0), assignment)
-            && !isEdited(column, assignment.state());
-    if (!accumulates && isText(column, assignment) && dependsOnItself(column, assignment)) {
+        (accumulates(column, assignment.arguments().get(0), assignment)
+                && !isEdited(column, assignment.state()))
+            || storesChangedCopy(column, assignment);
+    if (!accumulates && isText(assignment) && dependsOnItself(column, assignment)) {
       assignment.state().addFact(new Edited(column));
     }
-    if (assignment.type().flatMap(JavaType::symbol).isPresent()) {
-      detached.changed(column, accumulates, atCaller(assignment));
-    }
-    if (isDirtyChecked(assignment)) {
-      StoreLog.writes(Write.of(column.store(), Write.Kind.COLUMN), atCaller(assignment));
-      callbacks.attach(assignment.type(), EntityCallbacks.Change.SAVE, assignment);
+    detached.changed(column, holder.entity(), accumulates, atCaller(assignment, holder));
+    boolean dirtyChecked = isDirtyChecked(holder, assignment);
+    if (dirtyChecked) {
+      StoreLog.writes(Write.of(column.store(), Write.Kind.COLUMN), atCaller(assignment, holder));
+      callbacks.attach(
+          Optional.of(JavaType.of(holder.entity())), EntityCallbacks.Change.SAVE, assignment);
     }
 
     boolean repeatable =
@@ -210,12 +259,12 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
             && !Chance.isOn(assignment.state())
             && !Chance.isIn(assignment.arguments().get(0), assignment.state())
             && !dependsOnItself(column, assignment)
-            && !leavesItsQuery(column, assignment);
+            && !leavesItsQuery(column, holder.row(), assignment);
     if (!repeatable) {
       recomputed.add(new Query(column, assignment));
     }
-    if (!accumulates && isDirtyChecked(assignment)) {
-      StoreLog.changesEntity(repeatable, atCaller(assignment));
+    if (!accumulates && dirtyChecked) {
+      StoreLog.changesEntity(repeatable, atCaller(assignment, holder));
     }
     if (!accumulates) {
       Optional<String> value =
@@ -224,16 +273,34 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
       reporter.writes(write, EffectReporter.callOf(assignment), assignment);
       return;
     }
-    assignment.state().addFact(new Modified(column));
+    accumulated(column, holder, assignment);
+  }
+
+  /** Notes a read-modify-write, which a later save or dirty checking completes. */
+  private void accumulated(Check column, Holder holder, Invocation change) {
+    change.state().addFact(new Modified(column));
     reporter.ledger().addChangeOfAmount(column);
-    if (isDirtyChecked(assignment)) {
+    if (isDirtyChecked(holder, change)) {
       reporter.happensUnless(
           () -> savedExplicitly.contains(column),
           EffectKind.SQL,
-          EffectReporter.callOf(assignment),
+          EffectReporter.callOf(change),
           describe(column),
-          atCaller(assignment));
+          atCaller(change, holder));
     }
+  }
+
+  /**
+   * Returns whether a column gets back a copy of its collection, or an object that was parsed from
+   * its text, with a changed amount.
+   */
+  private static boolean storesChangedCopy(Check column, Invocation assignment) {
+    State state = assignment.state();
+    return Computed.accumulated(state)
+            .anyMatch(
+                amount ->
+                    amount.equals(column) || (amount.readsSameRowAs(column) && isText(assignment)))
+        && Checks.among(Sources.ofAll(assignment.arguments(), state), state).contains(column);
   }
 
   /**
@@ -247,11 +314,8 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
             other -> other.column().equals(column.column()) && other.store().is(column.store()));
   }
 
-  private static boolean isText(Check column, Invocation assignment) {
-    return assignment
-        .type()
-        .flatMap(JavaType::symbol)
-        .flatMap(entity -> entity.field(column.column().orElseThrow()))
+  private static boolean isText(Invocation assignment) {
+    return fieldOf(assignment.receiver().orElseThrow(), assignment.method())
         .filter(field -> field.declaration().type().simpleName().equals("String"))
         .isPresent();
   }
@@ -260,10 +324,10 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
    * Returns whether a query by status has loaded the row, and may find another after this write. If
    * the code leaves other rows behind, it also notes that the query stops no retry.
    */
-  private boolean leavesItsQuery(Check column, Invocation assignment) {
+  private boolean leavesItsQuery(Check column, Check row, Invocation assignment) {
     Write write =
         new Write(column.store(), Write.Kind.COLUMN, column.column(), Optional.empty(), Set.of());
-    Check row = query(assignment.receiver().orElseThrow(), assignment.state()).orElseThrow();
+
     if (row.findsBy(column.column().orElseThrow())) {
       // Only a value from the record can be the one that the row was found by.
       return !ValueOrigins.of(assignment.arguments().get(0), assignment.state()).isOfRecord();
@@ -306,14 +370,21 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
         && !IdempotencyNames.isBookkeeping(column.column().orElseThrow());
   }
 
-  private static Invocation atCaller(Invocation assignment) {
-    return atCaller(assignment, assignment.type().flatMap(JavaType::symbol).orElseThrow());
+  private static Invocation atCaller(Invocation change, Holder holder) {
+    return atCaller(
+        change,
+        Stream.concat(change.type().flatMap(JavaType::symbol).stream(), Stream.of(holder.entity()))
+            .flatMap(type -> type.lineage().stream())
+            .toList());
   }
 
   /** Moves a change in a method of an entity to the line that calls the entity. */
   static Invocation atCaller(Invocation assignment, TypeSymbol changed) {
+    return atCaller(assignment, changed.lineage());
+  }
+
+  private static Invocation atCaller(Invocation assignment, List<TypeSymbol> entity) {
     Frame frame = assignment.frame();
-    List<TypeSymbol> entity = changed.lineage();
     Site site = assignment.site();
     for (int depth = 1;
         depth <= Math.min(frame.path().size(), frame.entered().size())
@@ -342,9 +413,8 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
             .filter(
                 column ->
                     entity.alternatives().stream()
-                        .flatMap(
-                            each -> column(each, column.column().orElseThrow(), state).stream())
-                        .anyMatch(column::equals))
+                        .flatMap(each -> parts.queryOf(each, state).stream())
+                        .anyMatch(column::readsSameRowAs))
             .toList();
     savedExplicitly.addAll(modified);
     Stream<Check> copied =
@@ -384,7 +454,8 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
    * Returns whether a retry may give a field of a loaded entity another value, or load another row.
    */
   boolean mayDifferInRetry(AbstractValue entity, Invocation save) {
-    return query(entity, save.state())
+    return parts
+        .queryOf(entity, save.state())
         .filter(
             row ->
                 recomputed.contains(new Query(row, save))
@@ -396,7 +467,7 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
 
   /** Returns whether the assignments to {@code entity} were already recorded one by one. */
   boolean isTracked(AbstractValue entity, State state) {
-    return query(entity, state).isPresent();
+    return parts.queryOf(entity, state).isPresent();
   }
 
   /**
@@ -407,7 +478,8 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
   boolean isOnlyOverwritten(AbstractValue entity, Invocation save) {
     State state = save.state();
     return entity.references().isEmpty()
-        && query(entity, state)
+        && parts
+            .queryOf(entity, state)
             .filter(row -> row.kind() == Check.Kind.LOOKUP || row.kind() == Check.Kind.STATE_LOOKUP)
             .filter(row -> !recomputed.contains(new Query(row, save)))
             .filter(
@@ -436,54 +508,29 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
     return WriteDescription.set().rewriting(column.column().map(name -> "'" + name + "'"));
   }
 
-  /** Collections change in place, which no assignment shows. */
-  private Optional<Check> column(AbstractValue owner, String field, State state) {
-    return query(owner, state)
-        .filter(
-            row ->
-                owner
-                    .typeIfOpaque()
-                    .flatMap(JavaType::symbol)
-                    .flatMap(type -> type.field(field))
-                    .filter(it -> it.declaration().isTransient())
-                    .isEmpty())
-        .map(
-            row ->
-                row.ofColumn(
-                    field, isCollection(owner, field) ? Check.Kind.UNTRACKED : Check.Kind.LOOKUP));
+  /** Returns where a field is stored, unless it is transient. */
+  private Optional<Holder> holderOf(AbstractValue owner, String field, State state) {
+    return fieldOf(owner, field).filter(it -> it.declaration().isTransient()).isPresent()
+        ? Optional.empty()
+        : parts.holderOf(owner, state);
   }
 
-  private static boolean isCollection(AbstractValue owner, String name) {
-    return owner
-        .typeIfOpaque()
-        .flatMap(JavaType::symbol)
-        .flatMap(type -> type.field(name))
-        .filter(field -> !field.declaration().type().arguments().isEmpty())
-        .isPresent();
+  /** Returns the check of a field. A collection changes in place, which no assignment shows. */
+  private static Check column(Holder holder, AbstractValue owner, String field) {
+    boolean collection =
+        fieldOf(owner, field)
+            .filter(it -> !it.declaration().type().arguments().isEmpty())
+            .isPresent();
+    return holder.column(field, collection ? Check.Kind.UNTRACKED : Check.Kind.LOOKUP);
   }
 
-  /** Returns the query that loaded an entity: the last one, as earlier ones only gave its key. */
-  private Optional<Check> query(AbstractValue entity, State state) {
-    Optional<JavaType> type = entity.typeIfOpaque();
-    if (type.isEmpty()) {
-      return Optional.empty();
-    }
-    return Checks.among(entity.sources(), state).stream()
-        .filter(check -> check.column().isEmpty())
-        .reduce((earlier, later) -> later)
-        .filter(query -> type.get().symbol().filter(mappings::isEntity).isPresent());
+  private static Optional<TypeSymbol.FieldSymbol> fieldOf(AbstractValue owner, String name) {
+    return owner.typeIfOpaque().flatMap(JavaType::symbol).flatMap(type -> type.field(name));
   }
 
-  private boolean isDirtyChecked(Invocation assignment) {
-    return assignment
-            .type()
-            .flatMap(JavaType::symbol)
-            .flatMap(entity -> entity.declaration().annotation("Entity"))
-            .isPresent()
-        && UnitOfWork.around(assignment.frame()).isPresent()
-        && query(assignment.receiver().orElseThrow(), assignment.state())
-            .filter(
-                row -> assignment.state().allStatuses(Detached.class).contains(new Detached(row)))
-            .isEmpty();
+  private static boolean isDirtyChecked(Holder holder, Invocation change) {
+    return holder.entity().declaration().annotation("Entity").isPresent()
+        && UnitOfWork.around(change.frame()).isPresent()
+        && !change.state().allStatuses(Detached.class).contains(new Detached(holder.row()));
   }
 }

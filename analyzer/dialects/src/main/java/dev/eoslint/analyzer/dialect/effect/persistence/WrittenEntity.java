@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.dialect.effect.persistence;
 
 import dev.eoslint.analyzer.checker.program.WriteDetails;
 import dev.eoslint.analyzer.dialect.effect.call.CallObjects;
+import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
 import dev.eoslint.analyzer.dialect.effect.call.StoreClient;
 import dev.eoslint.analyzer.dialect.effect.call.StoreSetup;
 import dev.eoslint.analyzer.dialect.effect.guard.Check;
@@ -20,6 +21,7 @@ import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
+import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.knowledge.names.FinderName;
 import dev.eoslint.analyzer.model.Effect.Basis;
@@ -271,7 +273,12 @@ final class WrittenEntity {
                       ? isUnset(fields.get(id))
                       : mapping.identifier() == EntityMapping.Identifier.GENERATED
                           && saved.get().isCreated())
-          .ifPresent(id -> fields.put(id, GeneratedId.create(invocation.state())));
+          .ifPresent(
+              id ->
+                  fields.put(
+                      id,
+                      new GeneratedId(simpleName(), EffectReporter.callOf(invocation) + "()." + id)
+                          .create(invocation.state())));
       fields.put(SAVED, CallObjects.constant("true"));
       if (Syntax.methodAround(invocation.site(), invocation.frame()).stream()
           .flatMap(method -> Syntax.handlersAround(invocation.site(), method))
@@ -527,19 +534,25 @@ final class WrittenEntity {
                             IdempotencyEvidence.Kind.MISSING_ROW)));
       }
     }
-    if (dependsOnStoredRow() && !identifier().changesOnRetry()) {
+    ValueOrigins key =
+        GeneratedId.inKey(
+            identifier(),
+            Sources.ofAll(identifiers().toList(), invocation.state()),
+            simpleName(),
+            invocation.state());
+    if (dependsOnStoredRow() && !key.changesOnRetry()) {
       return WriteDescription.unknown(Basis.CODE);
     }
     WriteDescription write =
         WriteDescription.of(alwaysInserts() ? WriteOperation.INSERT : WriteOperation.UPSERT)
             .under(
                 new WriteDescription.Key(
-                    identifier(),
+                    key,
                     generator ->
                         harm(
                             "inserts a second row because the id of '%s' is '%s'"
                                 .formatted(name(), generator))));
-    return identifier().changesOnRetry() ? withOtherKeys(write) : write;
+    return key.changesOnRetry() ? withOtherKeys(write) : write;
   }
 
   /**
@@ -653,6 +666,23 @@ final class WrittenEntity {
 
   private Stream<AbstractValue> valuesOf(String field) {
     return instances.stream().flatMap(instance -> Stream.ofNullable(instance.fields().get(field)));
+  }
+
+  /**
+   * Returns whether the object comes from the record as a whole, and may have brought its id along.
+   */
+  boolean mayBringIdentifier() {
+    return instances.isEmpty()
+        && ValueOrigins.of(entity, invocation.state()).isOfRecord()
+        && mapping
+            .identifierField()
+            .flatMap(id -> type.flatMap(own -> own.field(id)))
+            .filter(id -> !id.declaration().hasAnnotation("JsonIgnore"))
+            .isPresent();
+  }
+
+  private String simpleName() {
+    return type().map(JavaType::simpleName).orElse("");
   }
 
   private String name() {
