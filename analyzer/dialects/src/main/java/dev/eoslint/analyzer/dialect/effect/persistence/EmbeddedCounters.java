@@ -8,7 +8,9 @@ import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.TreeWalk;
+import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
+import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -47,17 +49,20 @@ final class EmbeddedCounters {
 
   /** Returns whether a function does arithmetic on the parameter at index {@code old}. */
   private static boolean calculates(AbstractValue function, int old, Invocation call) {
-    Expression code =
-        call.state()
-            .object(function, HeapObject.Closure.class)
-            .map(HeapObject.Closure::code)
-            .orElse(null);
+    HeapObject.Closure closure =
+        call.state().object(function, HeapObject.Closure.class).orElse(null);
+    if (closure == null) {
+      return false;
+    }
+    Expression code = closure.code();
     if (code instanceof Expression.Lambda lambda && lambda.parameters().size() > old) {
-      String name = lambda.parameters().get(old).name();
+      Variable parameter = lambda.parameters().get(old);
       return TreeWalk.find(Expression.class, lambda.body())
           .filter(EmbeddedCounters::isArithmetic)
           .flatMap(sum -> Syntax.partsOf(sum).stream())
-          .anyMatch(operand -> operand.isName(name));
+          .filter(Expression.Name.class::isInstance)
+          .flatMap(operand -> new TypedExpression(operand, closure.in()).variable().stream())
+          .anyMatch(operand -> operand.declaration().equals(parameter));
     }
     return code instanceof Expression.MethodReference && isArithmetic(code);
   }
