@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.checker.program.Selection.Criterion;
 import dev.eoslint.analyzer.dialect.effect.guard.DeletedRows.Match;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.typestate.PathFact;
@@ -49,6 +50,7 @@ public final class Replacements {
       Site site,
       String call,
       DeletedRows rows,
+      boolean traced,
       Removal removal,
       Optional<UnitOfWork> unit,
       List<Site> branches,
@@ -62,13 +64,20 @@ public final class Replacements {
 
   /**
    * Notes a delete, unless its parameters do not depend on the input, as in a purge of old rows.
+   * Keys that the code has collected may do so although their origin is lost.
    *
    * @param criteria the tests of its condition; none if they are not known
    */
   public static void addDeletion(
       Store store, String call, List<Criterion> criteria, Removal removal, Invocation delete) {
     State state = delete.state();
-    if (!delete.arguments().isEmpty() && Sources.ofAll(delete.arguments(), state).isEmpty()) {
+    boolean traced =
+        delete.arguments().isEmpty() || !Sources.ofAll(delete.arguments(), state).isEmpty();
+    boolean byCollectedKeys =
+        delete.arguments().stream()
+            .flatMap(keys -> state.objects(keys, HeapObject.Sequence.class).stream())
+            .anyMatch(keys -> !keys.fixed());
+    if (!traced && !byCollectedKeys) {
       return;
     }
     DeletedRows rows = DeletedRows.of(store, call, criteria, delete.arguments(), state);
@@ -78,6 +87,7 @@ public final class Replacements {
             delete.site(),
             call,
             rows,
+            traced,
             removal,
             UnitOfWork.around(delete.frame()),
             OptionalBranches.around(delete.site(), delete.frame()),
@@ -120,7 +130,7 @@ public final class Replacements {
                 .containsAll(deletion.branches);
     return Optional.of(
         new Replacement(
-            match == Match.YES && runsInRetry
+            match == Match.YES && deletion.traced && runsInRetry
                 ? evidence.giving(PassGrounds.OfCall.REPLACES_ROWS)
                 : evidence,
             deletion.call,
