@@ -103,7 +103,6 @@ public enum Guess {
   KEY_IN_CODE,
   KEY_METHOD,
   INBOX_NAME,
-  INBOX_STORE,
 
   OFFSET_TABLE,
 
