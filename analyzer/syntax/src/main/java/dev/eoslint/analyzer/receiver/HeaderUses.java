@@ -36,24 +36,73 @@ record HeaderUses(Application application) {
               "\\b(getHeaders?|getHeaderString|getHeaders\\(\\)\\s*\\.getFirst)"
                   + "\\(\\s*(this\\.)?[a-z]\\w*(\\.[a-z]\\w*)*+\\s*[()]"));
 
-  /** Returns whether its code or its resources name the header. */
-  boolean name(HeaderName header) {
-    return naming(header).findAny().isPresent();
-  }
+  private static final Pattern ENDPOINTS =
+      Pattern.compile("@((Get|Post|Put|Patch|Delete|Request)Mapping|GET|POST|PUT|PATCH|DELETE)\\b");
+
+  /** A header that is asked for, as opposed to one that a parameter binds. */
+  private static final Pattern ASKS_FOR_HEADER =
+      Pattern.compile("getHeader|[hH]eaders\\(\\)|\\.get(First)?\\(");
+
+  private static final Pattern CURRENT_REQUEST = Pattern.compile("\\bRequestContextHolder\\b");
 
   /**
-   * Returns whether it names the header in its resources, in code that reads headers, or in a class
-   * that such code refers to. This serves an application that also holds the sending code, which
-   * always names the header.
+   * Returns whether a request to {@code endpoint} has this header read: by a parameter, or by code
+   * such as a filter, which names it or uses a class that does. Its name in a resource counts too.
    */
-  boolean nameForReading(HeaderName header) {
-    List<SourceFile> readers = serverCode().filter(file -> holds(file, READS_HEADER)).toList();
-    return naming(header)
+  boolean read(HeaderName header, HttpEndpoint endpoint) {
+    if (endpoint.headers().include(header)) {
+      return true;
+    }
+    List<SourceFile> readers = serverCode().filter(file -> readsFor(endpoint, file)).toList();
+    return naming(header.exact())
         .anyMatch(
             file ->
                 !Application.isCode(file)
                     || readers.contains(file)
                     || readers.stream().anyMatch(reader -> holds(reader, typeOf(file))));
+  }
+
+  /** The code of a controller only sees the request of an endpoint that hands it over. */
+  private boolean readsFor(HttpEndpoint endpoint, SourceFile file) {
+    if (!holds(file, ENDPOINTS)) {
+      return holds(file, READS_HEADER);
+    }
+    return file.path().equals(endpoint.site().file())
+        && (endpoint.headers().hasRequest() || holds(file, CURRENT_REQUEST))
+        && holds(file, ASKS_FOR_HEADER);
+  }
+
+  /** Returns whether its code or its resources have the header or a look-alike. */
+  boolean mention(HeaderName header) {
+    return naming(header.spellings()).findAny().isPresent();
+  }
+
+  /** Returns a clause on the first file that names the header, or only a constant for it. */
+  Optional<String> otherNaming(HeaderName header) {
+    Pattern literal =
+        Pattern.compile(
+            "\"(x[-_])?" + header.spellings().pattern() + "\"", Pattern.CASE_INSENSITIVE);
+    // A controller's other uses of the name are seen, but not what an annotation does with it.
+    Pattern inOwnAnnotation =
+        Pattern.compile(
+            "@(?!Request|Header|Query|Path|Parameter|\\w+Mapping)\\w+\\([^()]*"
+                + header.exact().pattern(),
+            Pattern.CASE_INSENSITIVE);
+    Stream<SourceFile> byConstant =
+        naming(literal).findAny().isPresent()
+            ? Stream.empty()
+            : serverCode()
+                .filter(
+                    file ->
+                        !holds(file, ENDPOINTS)
+                            && holds(file, READS_HEADER)
+                            && holds(file, header.spellings()));
+    return Stream.concat(
+            naming(header.exact())
+                .filter(file -> !holds(file, ENDPOINTS) || holds(file, inOwnAnnotation)),
+            byConstant)
+        .map(file -> "%s names it".formatted(file.name()))
+        .min(Comparator.naturalOrder());
   }
 
   /** Returns a clause on the first file that can read a header without naming it. */
@@ -64,8 +113,8 @@ record HeaderUses(Application application) {
         .min(Comparator.naturalOrder());
   }
 
-  private Stream<SourceFile> naming(HeaderName header) {
-    return application.files().filter(file -> holds(file, header.spellings()));
+  private Stream<SourceFile> naming(Pattern header) {
+    return application.files().filter(file -> holds(file, header));
   }
 
   private Stream<SourceFile> serverCode() {

@@ -11,7 +11,12 @@ import java.util.List;
  * @param paths its paths, each with and without the context path of its application
  */
 record HttpEndpoint(
-    String name, Site site, List<String> verbs, List<UrlPath> paths, Application application) {
+    String name,
+    Site site,
+    List<String> verbs,
+    List<UrlPath> paths,
+    BoundHeaders headers,
+    Application application) {
 
   boolean accepts(String verb) {
     return verbs.isEmpty() || verbs.contains(verb);

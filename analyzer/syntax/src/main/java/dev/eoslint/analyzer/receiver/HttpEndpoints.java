@@ -123,6 +123,8 @@ final class HttpEndpoints {
                           implementationOf(method, type).declaration().nameSite(),
                           verbs,
                           pathsOf(method, mapping, prefixes),
+                          BoundHeaders.of(
+                              List.of(method, implementationOf(method, type)), type, application),
                           application)));
     }
     return bySignature.values().stream();

@@ -83,20 +83,37 @@ public final class RepositoryReceivers implements KeyReceivers {
     Application receiver = endpoint.application();
     HeaderName header = HeaderName.of(request.header());
     HeaderUses uses = new HeaderUses(receiver);
-    boolean holdsCall = receiver.parts().contains(repository.modules().owning(request.file()));
-    if (holdsCall ? uses.nameForReading(header) : uses.name(header)) {
+    if (uses.read(header, endpoint)) {
       return Optional.empty();
     }
+    boolean holdsCall = receiver.parts().contains(repository.modules().owning(request.file()));
+    boolean boundElsewhere =
+        endpoints.get().stream()
+            .anyMatch(
+                other ->
+                    other.application().mains().equals(receiver.mains())
+                        && other.headers().include(header));
+    // The sending code and other endpoints name the header for their own use.
+    Optional<String> naming =
+        holdsCall || boundElsewhere ? Optional.empty() : uses.otherNaming(header);
     boolean mayGoElsewhere =
         address.host().isEmpty() && receiver.parts().contains(request.sender());
     Optional<String> doubt =
-        uses.readingOfAnyHeader()
+        Optional.of("the name of a header that it binds is not known")
+            .filter(any -> endpoint.headers().haveUnknownName())
+            .or(uses::readingOfAnyHeader)
+            .or(() -> naming)
             .or(() -> gateways.get().before(endpoint, header, address))
             .or(() -> UnknownLibraries.of(receiver))
             .or(
                 () ->
                     Optional.of("its host is not known, so it may go to another service")
                         .filter(any -> mayGoElsewhere));
-    return Optional.of(new Reception(endpoint.name(), endpoint.site(), doubt));
+    return Optional.of(
+        new Reception(
+            endpoint.name(),
+            endpoint.site(),
+            boundElsewhere || (!holdsCall && uses.mention(header)),
+            doubt));
   }
 }

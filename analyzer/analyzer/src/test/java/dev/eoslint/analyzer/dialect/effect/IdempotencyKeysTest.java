@@ -24,6 +24,7 @@ class IdempotencyKeysTest {
       import org.slf4j.MDC;
       import org.springframework.boot.web.client.RestTemplateBuilder;
       import org.springframework.cloud.openfeign.FeignClient;
+      import org.springframework.context.annotation.*;
       import org.springframework.http.client.ClientHttpRequestInterceptor;
       import org.springframework.web.bind.annotation.*;
       import org.springframework.web.reactive.function.client.*;
@@ -110,7 +111,7 @@ class IdempotencyKeysTest {
             + " public void intercept(Object r) { r.getHeaders().set(NAME, KEY); } })); }",
         "void a(WebClient.Builder b) { b.filter((r, next) ->"
             + " next.exchange(ClientRequest.from(r).headers(h -> h.set(NAME, KEY)).build())); }",
-        "RequestInterceptor a() { return template -> template.header(NAME, KEY); }",
+        "@Configuration static class All { @Bean RequestInterceptor a() { return template -> template.header(NAME, KEY); } }",
         "void a(OkHttpClient.Builder b) { b.addInterceptor(c ->"
             + " c.proceed(c.request().newBuilder().header(NAME, KEY).build())); }"
       })

@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Finds and runs the method that makes the bean for a field or parameter, in any container. */
-final class InjectedBeans {
+public final class InjectedBeans {
   private static final Set<String> INJECTING = Set.of("Autowired", "Inject", "Resource");
   private static final Set<String> NAMING =
       Set.of("Qualifier", "Named", "Identifier", "Resource", "Bean");
@@ -59,10 +59,10 @@ final class InjectedBeans {
   }
 
   /**
-   * An annotation that is not known may be a qualifier. Unless a method has it too, it asks for a
-   * bean of a library.
+   * Returns the bean that a variable gets, if that is certain. An annotation that is not known may
+   * be a qualifier. Unless a method has it too, it asks for a bean of a library.
    */
-  static Optional<MethodSymbol> choose(
+  public static Optional<MethodSymbol> choose(
       Variable variable, TypeName wanted, TypeSymbol owner, List<MethodSymbol> all) {
     List<Annotation> own =
         qualifiers(variable.annotations()).stream()

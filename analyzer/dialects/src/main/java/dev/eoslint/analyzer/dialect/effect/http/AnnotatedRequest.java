@@ -14,10 +14,14 @@ import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
+import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The request that a call of an annotated method of a client interface makes. */
 final class AnnotatedRequest {
@@ -37,10 +41,15 @@ final class AnnotatedRequest {
 
   private final MethodSymbol method;
   private final Invocation invocation;
+  private final Optional<String> contract;
   private final Draft draft = Draft.empty();
 
-  private AnnotatedRequest(MethodSymbol method, Invocation invocation) {
+  /** The parameters that are meant for the template of a header. */
+  private final Set<String> inTemplates = new HashSet<>();
+
+  private AnnotatedRequest(Annotation request, MethodSymbol method, Invocation invocation) {
     this.method = method;
+    this.contract = contractOf(request, method);
     this.invocation = invocation;
   }
 
@@ -51,11 +60,28 @@ final class AnnotatedRequest {
    * @param verb the verb that the catalogue has for it
    */
   static Draft of(Annotation annotation, String verb, MethodSymbol method, Invocation invocation) {
-    AnnotatedRequest request = new AnnotatedRequest(method, invocation);
+    AnnotatedRequest request = new AnnotatedRequest(annotation, method, invocation);
     request.verbAndAddress(annotation, verb);
     request.fixedHeaders();
     request.parameters();
     return request.draft;
+  }
+
+  private static Optional<String> contractOf(Annotation annotation, MethodSymbol method) {
+    return method
+        .owner()
+        .resolveName(annotation.name())
+        .map(JavaType::name)
+        .flatMap(LibraryName.REQUEST_CONTRACT::partOf);
+  }
+
+  /**
+   * Returns whether the client reads an annotation. Spring's contract for Feign ignores {@code
+   * feign.Headers}, and Feign's own ignores {@code RequestHeader}.
+   */
+  private boolean isRead(Annotation annotation) {
+    Optional<String> own = contractOf(annotation, method);
+    return contract.isEmpty() || own.isEmpty() || own.equals(contract);
   }
 
   private void verbAndAddress(Annotation annotation, String verb) {
@@ -106,17 +132,42 @@ final class AnnotatedRequest {
         .flatMap(name -> annotation.member(name).stream())
         .flatMap(member -> elements(member).stream())
         .flatMap(element -> invocation.evaluate(element, method.owner()).text().stream())
-        .forEach(header -> fixedHeader(header, annotation.site()));
+        .forEach(header -> fixedHeader(header, annotation));
   }
 
   /** {@code name: value}, {@code name=value}, or the name alone; braces mark a template. */
-  private void fixedHeader(String header, Site site) {
+  private void fixedHeader(String header, Annotation annotation) {
     String[] parts = header.split("[:=]", 2);
-    boolean constant = parts.length == 2 && !parts[1].contains("{");
-    draft.header(
-        AbstractValue.known(parts[0].strip(), site),
-        constant ? AbstractValue.known(parts[1].strip(), site) : invocation.derivedResult(),
-        site);
+    List<Variable> parameters = method.declaration().parameters();
+    List<AbstractValue> filling = new ArrayList<>();
+    for (int index = 0; index < parameters.size(); index++) {
+      Variable parameter = parameters.get(index);
+      if (namesOf(parameter).anyMatch(name -> header.contains("{" + name + "}"))) {
+        inTemplates.add(parameter.name());
+        filling.add(invocation.argumentOrOpaque(index));
+      }
+    }
+    if (!isRead(annotation)) {
+      return;
+    }
+    Site site = annotation.site();
+    AbstractValue value;
+    if (parts.length == 2 && !parts[1].contains("{")) {
+      value = AbstractValue.known(parts[1].strip(), site);
+    } else if (parts.length == 2) {
+      value = filling.isEmpty() ? AbstractValue.opaque() : Scalars.concatenation(filling);
+    } else {
+      value = invocation.derivedResult();
+    }
+    draft.header(AbstractValue.known(parts[0].strip(), site), value, site);
+  }
+
+  private Stream<String> namesOf(Variable parameter) {
+    return Stream.concat(
+        Stream.of(parameter.name()),
+        parameter.annotations().stream()
+            .flatMap(annotation -> member(annotation, "value", "name").stream())
+            .flatMap(name -> name.text().stream()));
   }
 
   private void parameters() {
@@ -135,24 +186,24 @@ final class AnnotatedRequest {
     boolean isMap =
         parameter.type().simpleName().endsWith("Map")
             || parameter.type().simpleName().equals("HttpHeaders");
-    if (header.isPresent() && isMap) {
+    if (header.isPresent() && !isRead(header.get())) {
+      return;
+    } else if (header.isPresent() && isMap) {
       new CallObjects(invocation).addHeaders(argument, draft);
     } else if (header.isPresent()) {
       AbstractValue name =
           member(header.get(), "value", "name")
               .orElseGet(() -> AbstractValue.known(parameter.name(), parameter.site()));
       draft.header(name, argument, invocation.site());
-    } else if (IdempotencyNames.isKeyField(parameter.name())
-        || Declarations.at(invocation).isKey(parameter.name())) {
+    } else if (!inTemplates.contains(parameter.name())
+        && (IdempotencyNames.isKeyField(parameter.name())
+            || Declarations.at(invocation).isKey(parameter.name()))) {
       String name =
           IdempotencyNames.promisesDeduplication(parameter.name())
               ? "Idempotency-Key"
               : parameter.name();
       draft.header(AbstractValue.known(name, parameter.site()), argument, invocation.site());
-      // Feign's @Param may fill the template of a header.
-      if (!parameter.hasAnnotation("Param")) {
-        draft.mark(Draft.Mark.KEY_OUTSIDE_HEADERS);
-      }
+      draft.mark(Draft.Mark.KEY_OUTSIDE_HEADERS);
     } else if (RequestKeys.inBody(argument, invocation).isPresent()) {
       draft.body(argument);
     } else if (PATH_PARAMETERS.stream().anyMatch(parameter::hasAnnotation)) {

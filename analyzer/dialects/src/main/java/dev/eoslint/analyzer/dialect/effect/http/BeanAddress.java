@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Reads the base URL of an injected client from the syntax of its bean method, which the
@@ -27,17 +28,19 @@ final class BeanAddress {
    * @param user the class that uses the client
    */
   static Optional<String> of(String client, TypeSymbol user) {
-    JavaProject project = user.project();
-    List<MethodSymbol> beans =
-        project.filesContaining(client).stream()
-            .filter(file -> !file.test() && project.contentOf(file).contains("@Bean"))
-            .flatMap(file -> project.typesIn(file).stream())
-            .flatMap(type -> type.declaredMethods(method -> method.hasAnnotation("Bean")))
-            .filter(bean -> bean.returnType().simpleName().equals(client))
-            .toList();
+    List<MethodSymbol> beans = beansOf(client, user.project()).toList();
     List<MethodSymbol> chosen =
         beans.size() == 1 ? beans : beans.stream().filter(bean -> isNamedIn(user, bean)).toList();
     return chosen.size() == 1 ? baseOf(chosen.get(0)) : Optional.empty();
+  }
+
+  /** Returns the bean methods that return a type of this simple name. */
+  static Stream<MethodSymbol> beansOf(String client, JavaProject project) {
+    return project.filesContaining(client).stream()
+        .filter(file -> !file.test() && project.contentOf(file).contains("@Bean"))
+        .flatMap(file -> project.typesIn(file).stream())
+        .flatMap(type -> type.declaredMethods(method -> method.hasAnnotation("Bean")))
+        .filter(bean -> bean.returnType().simpleName().equals(client));
   }
 
   private static boolean isNamedIn(TypeSymbol user, MethodSymbol bean) {

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Takes the key from a request whose receiver is in the repository and does not name its header.
+ * Takes the key from a request whose receiver is in the repository and does not read its header.
  *
  * @param sender the application under analysis
  */
@@ -114,8 +114,12 @@ public record IgnoredKeys(KeyReceivers receivers, ApplicationModule sender)
   private static WriteDescription ignored(Unnamed unnamed, String verb) {
     Reception reception = unnamed.reception();
     return WriteDescription.add(
-            "a retry repeats the %s to '%s', whose application never reads the header '%s'"
-                .formatted(verb, reception.endpoint(), unnamed.header()))
+            "a retry repeats the %s to '%s', %s never reads the header '%s'"
+                .formatted(
+                    verb,
+                    reception.endpoint(),
+                    reception.mentioned() ? "which" : "whose application",
+                    unnamed.header()))
         .basedOn(Basis.IGNORED_KEY)
         .guardedBy(
             List.of(
@@ -129,12 +133,13 @@ public record IgnoredKeys(KeyReceivers receivers, ApplicationModule sender)
   /** Returns a request whose keys still spare it a finding, but give no grounds for a pass. */
   private static WriteDescription unconfirmed(Unnamed unnamed, List<IdempotencyKey> keys) {
     Reception reception = unnamed.reception();
-    return WriteDescription.add(
-            "the application of its endpoint '%s' does not name the header '%s'%s"
-                .formatted(
-                    reception.endpoint(),
-                    unnamed.header(),
-                    reception.doubt().map(doubt -> ", but " + doubt).orElse("")))
+    String lapse =
+        reception.mentioned()
+            ? "its endpoint '%s' is not seen to read the header '%s'"
+                .formatted(reception.endpoint(), unnamed.header())
+            : "the application of its endpoint '%s' does not name the header '%s'"
+                .formatted(reception.endpoint(), unnamed.header());
+    return WriteDescription.add(lapse + reception.doubt().map(doubt -> ", but " + doubt).orElse(""))
         .basedOn(Basis.UNCONFIRMED_KEY)
         .carrying(keys.stream().map(key -> key.agreedIf(false)).toList());
   }

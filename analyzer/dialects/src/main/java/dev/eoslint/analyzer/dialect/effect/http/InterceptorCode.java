@@ -14,19 +14,18 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Finds the registered interceptors of one family of clients: classes, lambdas and methods. */
 final class InterceptorCode {
 
-  /** A lambda or method reference, and the class that it is written in. */
-  record Inline(Expression code, TypeSymbol owner) {}
-
   private final Set<String> interfaces = new TreeSet<>();
   private final Map<TypeSymbol, Set<String>> registrationsIn = new LinkedHashMap<>();
   private final Set<TypeSymbol> classes = new LinkedHashSet<>();
-  private final Set<Inline> inline = new LinkedHashSet<>();
+  private final Set<Interceptor> inline = new LinkedHashSet<>();
   private final boolean collectsBeans;
   private boolean registersAny;
 
@@ -53,12 +52,9 @@ final class InterceptorCode {
         .forEach(this::addClass);
   }
 
-  Set<TypeSymbol> classes() {
-    return classes;
-  }
-
-  Set<Inline> inline() {
-    return inline;
+  Stream<Interceptor> all() {
+    return Stream.concat(
+        classes.stream().map(type -> new Interceptor(type, Optional.empty())), inline.stream());
   }
 
   /** A bean needs no mention by name: it is injected by type, or the library collects it. */
@@ -115,7 +111,7 @@ final class InterceptorCode {
 
   private void add(Expression value, TypeSymbol owner) {
     if (value.isFunction()) {
-      inline.add(new Inline(value, owner));
+      inline.add(new Interceptor(owner, Optional.of(value)));
     } else if (value instanceof Expression.Creation creation) {
       creation.body().map(owner::inner).ifPresent(this::addClass);
     } else if (value instanceof Expression.Call wrapper) {

@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteOperation;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.Engine;
 import dev.eoslint.analyzer.engine.spi.Engine.Timing;
 import dev.eoslint.analyzer.engine.spi.Invocation;
@@ -24,6 +25,7 @@ import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -33,13 +35,13 @@ import java.util.stream.Stream;
 
 /**
  * The idempotency keys that interceptors add to the requests of a family of clients, found by
- * running each interceptor on an unknown request. Clients of one family are not told apart.
+ * running each interceptor on an unknown request. A request gets those that its client may have.
  */
 public final class RequestInterceptors implements LibrarySemantics {
 
   private final JavaProject project;
   private final Catalogue catalogue;
-  private final Map<String, Set<IdempotencyKey>> keysByFamily = new HashMap<>();
+  private final Map<String, Map<Interceptor, Set<IdempotencyKey>>> keysByFamily = new HashMap<>();
 
   /** Collects the keys while interceptors run. */
   private Optional<Set<IdempotencyKey>> recording = Optional.empty();
@@ -54,9 +56,21 @@ public final class RequestInterceptors implements LibrarySemantics {
     boolean needsKey =
         write.operation() == WriteOperation.ADD
             || (write.operation() == WriteOperation.UNKNOWN && KafkaTransactions.surround(request));
-    return family.isEmpty() || recording.isPresent() || !needsKey
-        ? write
-        : write.carrying(keysByFamily.computeIfAbsent(family.get(), name -> keys(name, request)));
+    if (family.isEmpty() || recording.isPresent() || !needsKey) {
+      return write;
+    }
+    return write.carrying(
+        keysByFamily.computeIfAbsent(family.get(), name -> keys(name, request)).entrySet().stream()
+            .filter(entry -> mayIntercept(entry.getKey(), request))
+            .flatMap(entry -> entry.getValue().stream())
+            .distinct()
+            .toList());
+  }
+
+  private static boolean mayIntercept(Interceptor interceptor, Invocation request) {
+    return Syntax.receiverAt(request.site(), request.frame())
+        .map(client -> new ClientWiring(interceptor).mayHold(Syntax.typed(client, request.frame())))
+        .orElse(true);
   }
 
   /**
@@ -95,24 +109,32 @@ public final class RequestInterceptors implements LibrarySemantics {
     return Optional.empty();
   }
 
-  private Set<IdempotencyKey> keys(String family, Invocation request) {
-    InterceptorCode code = new InterceptorCode(family, project, catalogue);
-    Set<IdempotencyKey> keys = new LinkedHashSet<>();
-    recording = Optional.of(keys);
-    try {
-      request.engine().attempt(engine -> run(code, engine));
-    } finally {
-      recording = Optional.empty();
+  /** Returns the interceptors that add keys, each with its keys. */
+  private Map<Interceptor, Set<IdempotencyKey>> keys(String family, Invocation request) {
+    Map<Interceptor, Set<IdempotencyKey>> found = new LinkedHashMap<>();
+    for (Interceptor interceptor : new InterceptorCode(family, project, catalogue).all().toList()) {
+      Set<IdempotencyKey> keys = new LinkedHashSet<>();
+      recording = Optional.of(keys);
+      try {
+        request.engine().attempt(engine -> run(interceptor, engine));
+      } finally {
+        recording = Optional.empty();
+      }
+      if (!keys.isEmpty()) {
+        found.put(interceptor, keys);
+      }
     }
-    return keys;
+    return found;
   }
 
-  private static void run(InterceptorCode code, Engine engine) {
-    code.classes()
-        .forEach(
-            type ->
+  private static void run(Interceptor interceptor, Engine engine) {
+    TypeSymbol type = interceptor.type();
+    interceptor
+        .function()
+        .ifPresentOrElse(
+            function -> run(function, type, engine),
+            () ->
                 run(type.declaredMethods(method -> method.modifiers().contains("public")), engine));
-    code.inline().forEach(inline -> run(inline, engine));
   }
 
   private static void run(Stream<MethodSymbol> methods, Engine engine) {
@@ -126,17 +148,14 @@ public final class RequestInterceptors implements LibrarySemantics {
     }
   }
 
-  private static void run(InterceptorCode.Inline inline, Engine engine) {
-    if (inline.code() instanceof Expression.MethodReference) {
-      run(
-          new TypedExpression(inline.code(), inline.owner()).calleesOn(inline.owner()).stream(),
-          engine);
+  private static void run(Expression function, TypeSymbol owner, Engine engine) {
+    if (function instanceof Expression.MethodReference) {
+      run(new TypedExpression(function, owner).calleesOn(owner).stream(), engine);
       return;
     }
     State state = new State();
-    Frame frame = frameIn(inline.owner(), state);
-    AbstractValue lambda =
-        state.reference(new Closure(inline.code(), Map.of(), frame.self(), inline.owner()));
+    Frame frame = frameIn(owner, state);
+    AbstractValue lambda = state.reference(new Closure(function, Map.of(), frame.self(), owner));
     engine.run(lambda, List.of(), state, frame, Timing.IN_PLACE);
   }
 
