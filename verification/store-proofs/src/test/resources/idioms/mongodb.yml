@@ -121,6 +121,22 @@ idioms:
       if (!parcels.existsById(event.eventId())) {
         parcels.insert(new Parcel(event.eventId(), event.amount()));
       }
+  send-for-each-removed-document:
+    retry: loses-send
+    code: |
+      for (Wallet wallet : mongo.findAllAndRemove(Query.query(Criteria.where("account").is(event.account())), Wallet.class)) {
+        kafka.send("out", event.account());
+      }
+  removed-documents-dropped:
+    retry: harmless
+    code: |
+      mongo.findAllAndRemove(Query.query(Criteria.where("account").is(event.account())), Wallet.class);
+  removed-document-used:
+    retry: fails
+    throws: NullPointerException
+    code: |
+      Wallet wallet = mongo.findAndRemove(Query.query(Criteria.where("_id").is(event.account())), Wallet.class);
+      kafka.send("out", wallet.status);
   violation-caught:
     retry: harmless
     code: |

@@ -34,6 +34,13 @@ idioms:
     retry: repeats
     code: |
       redis.opsForList().leftPop("queue:" + event.account());
+  send-for-each-popped-element:
+    retry: loses-send
+    code: |
+      String next;
+      while ((next = redis.opsForList().leftPop("queue:" + event.account())) != null) {
+        kafka.send("out", next);
+      }
   add-to-set:
     retry: harmless
     code: |

@@ -168,7 +168,13 @@ final class Stores {
       return answer;
     }
     boolean again = !machine.lookups.columnsSeenBy(step, write.store(), operands, state).isEmpty();
-    return new WriteResult(details.answers(), answer, operands.without(Data.STALE), again).value();
+    Val result =
+        new WriteResult(
+                write.store(), details.answers(), answer, operands.without(Data.STALE), again)
+            .value();
+    return result instanceof Data row && row.is(Data.NO) && !row.is(Data.SCALAR)
+        ? machine.missingRows.missed(write.store(), row)
+        : result;
   }
 
   private Durable seenBy(Optional<Transaction> transaction) {

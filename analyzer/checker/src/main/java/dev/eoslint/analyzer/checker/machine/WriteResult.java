@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.checker.machine;
 import dev.eoslint.analyzer.checker.program.WriteDetails;
 import dev.eoslint.analyzer.checker.program.WriteDetails.Answer;
 import dev.eoslint.analyzer.checker.value.Data;
+import dev.eoslint.analyzer.checker.value.Ingredient;
 import dev.eoslint.analyzer.checker.value.Val;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +15,8 @@ import java.util.Map;
  * @param operands what the other answers derive from
  * @param again whether its store held something of the record before
  */
-record WriteResult(Map<String, Answer> answers, Val claim, Data operands, boolean again)
+record WriteResult(
+    String store, Map<String, Answer> answers, Val claim, Data operands, boolean again)
     implements Val.Composite {
 
   /** Returns the value of the call: its answer, or this if the code has to ask an accessor. */
@@ -28,12 +30,17 @@ record WriteResult(Map<String, Answer> answers, Val claim, Data operands, boolea
       case SAME -> accessor.isEmpty() ? claim : plain;
       case FIRST_TIME -> claim;
       case OBJECT_THE_FIRST_TIME -> claim instanceof Data row ? row.without(Data.SCALAR) : claim;
-      case UNKNOWN -> again ? plain.with(Data.STALE) : plain;
+      case UNKNOWN -> asSeenAgain(plain);
     };
   }
 
   @Override
   public Iterable<Val> parts() {
-    return List.of(again ? operands.with(Data.STALE) : operands);
+    return List.of(asSeenAgain(operands));
+  }
+
+  /** Marks an answer that the first run may have changed, for conditions and for sends alike. */
+  private Data asSeenAgain(Data answer) {
+    return again ? answer.with(Data.STALE).adding(new Ingredient.Answer(store, false)) : answer;
   }
 }

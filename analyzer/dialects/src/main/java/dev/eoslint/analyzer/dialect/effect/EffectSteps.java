@@ -44,9 +44,8 @@ record EffectSteps(
           outcome.answers(
               step.text().isEmpty()
                   ? Map.of(WriteDetails.RESULT, Answer.FIRST_TIME)
-                  : step.text().equals("object")
-                      ? Map.of(WriteDetails.RESULT, Answer.OBJECT_THE_FIRST_TIME)
-                      : DocumentResults.ofDeletion());
+                  : DocumentResults.ofDeletion());
+      case TAKES -> takes();
       case MOVES -> draft.mark(Draft.Mark.MOVES);
       case LATER -> outcome.waits();
       case ASKS ->
@@ -63,7 +62,12 @@ record EffectSteps(
         store.putsValue(keys);
         store.happens(writes.puts(keys).rewriting(store.writtenBack(keys)));
       }
-      case POPS -> store.happens(writes.pops());
+      case POPS -> {
+        if (writes.drains()) {
+          takes();
+        }
+        store.happens(writes.pops());
+      }
       case TRIMS ->
           store.happens(
               StoreWrites.trims(
@@ -92,6 +96,11 @@ record EffectSteps(
       case MAY_ADD -> store.happens(mayAdd());
       default -> throw new IllegalStateException("No step of an effect: " + step.kind());
     }
+  }
+
+  private void takes() {
+    draft.mark(Draft.Mark.TAKES);
+    outcome.answers(Map.of(WriteDetails.RESULT, Answer.OBJECT_THE_FIRST_TIME));
   }
 
   /** Of a request that may not be sent at all, it is still known what it would do. */

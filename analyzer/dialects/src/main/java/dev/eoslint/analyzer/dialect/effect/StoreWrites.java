@@ -80,25 +80,27 @@ record StoreWrites(Invocation call, Draft draft) {
         : WriteDescription.of(operation, harm).meeting(conflict());
   }
 
-  /** A loop that takes elements while there are any leaves nothing for a retry. */
   WriteDescription pops() {
-    boolean drains =
-        CallStack.around(call.site(), call.frame()).stream()
-            .anyMatch(
-                level ->
-                    level.call().equals(call.site())
-                        && level.statement() instanceof Statement.Loop loop
-                        && loop.condition().stream()
-                            .flatMap(test -> Syntax.partsOf(test).stream())
-                            .anyMatch(
-                                part ->
-                                    part.site().equals(call.site())
-                                        || (loop.initialisers().isEmpty()
-                                            && part instanceof Expression.Call asked
-                                            && LibraryName.PRESENCE_TEST.matches(asked.name()))));
-    return drains
+    return drains()
         ? WriteDescription.unknown(Basis.SEEMS_REPEATABLE)
         : adds("a retry removes another element");
+  }
+
+  /** Returns whether a loop takes elements while there are any, and so leaves none for a retry. */
+  boolean drains() {
+    return CallStack.around(call.site(), call.frame()).stream()
+        .anyMatch(
+            level ->
+                level.call().equals(call.site())
+                    && level.statement() instanceof Statement.Loop loop
+                    && loop.condition().stream()
+                        .flatMap(test -> Syntax.partsOf(test).stream())
+                        .anyMatch(
+                            part ->
+                                part.site().equals(call.site())
+                                    || (loop.initialisers().isEmpty()
+                                        && part instanceof Expression.Call asked
+                                        && LibraryName.PRESENCE_TEST.matches(asked.name()))));
   }
 
   /** Describes a write that replaces what is there under the same keys. */

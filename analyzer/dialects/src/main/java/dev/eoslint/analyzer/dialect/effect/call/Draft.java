@@ -245,6 +245,8 @@ public final class Draft {
     ONLY_ONCE,
     /** It takes away what its first argument names, and fails if that is missing. */
     MOVES,
+    /** It returns what it removes. */
+    TAKES,
     /** It is an update that creates what it does not find. */
     UPSERT,
     /** Its receiver soon forgets the key, unless it is also told that the key lasts. */

@@ -151,7 +151,9 @@ public record StoreAccess(
   }
 
   private Write.Kind writeKind(Judgement judged) {
-    if (Guess.DELETING_METHOD.matches(invocation.method()) || draft.has(Draft.Mark.MOVES)) {
+    if (Guess.DELETING_METHOD.matches(invocation.method())
+        || draft.has(Draft.Mark.MOVES)
+        || draft.has(Draft.Mark.TAKES)) {
       return Write.Kind.DELETE;
     }
     // A handler shows a key or a condition that is not read. An update of MongoDB has neither.

@@ -121,6 +121,7 @@ public record RowStep(Kind kind, List<Operand> operands, String text) {
     KIND(Subject.EFFECT),
     ONCE(Subject.EFFECT),
     TELLS(Subject.EFFECT),
+    TAKES(Subject.EFFECT),
     MOVES(Subject.EFFECT),
     LATER(Subject.EFFECT),
     ASKS(Subject.EFFECT, /* acts= */ true),

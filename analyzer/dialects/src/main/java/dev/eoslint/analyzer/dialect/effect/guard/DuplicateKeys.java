@@ -48,13 +48,11 @@ public final class DuplicateKeys {
     return taken(write).isPresent();
   }
 
-  /** Returns whether a statement around a call has a handler for some client's duplicate key. */
+  /** Returns whether a call has a handler in its method for some client's duplicate key. */
   public static boolean expectsFailure(CallStack.Enclosing level) {
-    return level.statement() instanceof Statement.Try attempt
-        && attempt.body().site().contains(level.call())
-        && attempt.handlers().stream()
-            .flatMap(handler -> handler.types().stream())
-            .anyMatch(type -> Rejection.PLAIN.caughtAs().contains(type.simpleName()));
+    return Syntax.handlersAround(level.call(), level.method())
+        .flatMap(handler -> handler.types().stream())
+        .anyMatch(type -> Rejection.PLAIN.caughtAs().contains(type.simpleName()));
   }
 
   /** Returns what {@code write} meets if a unique key has its value already. */
