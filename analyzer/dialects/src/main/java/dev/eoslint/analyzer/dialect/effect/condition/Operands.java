@@ -1,7 +1,7 @@
 package dev.eoslint.analyzer.dialect.effect.condition;
 
 import dev.eoslint.analyzer.dialect.effect.condition.Operand.InRetry;
-import dev.eoslint.analyzer.dialect.effect.guard.Checks;
+import dev.eoslint.analyzer.dialect.effect.guard.Computed;
 import dev.eoslint.analyzer.dialect.effect.guard.Store;
 import dev.eoslint.analyzer.dialect.effect.guard.StoredConstants;
 import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
@@ -40,7 +40,9 @@ public record Operands(Store written, State state) {
   }
 
   private InRetry inRetry(AbstractValue value) {
-    if (Checks.among(value.sources(), state).stream().anyMatch(it -> it.store().mayBe(written))) {
+    if (value.alternatives().stream()
+        .flatMap(each -> Computed.readsIn(each, state).stream())
+        .anyMatch(read -> read.store().mayBe(written))) {
       return InRetry.READ_AGAIN;
     }
     return ValueOrigins.of(value, state).changesOnRetry() ? InRetry.NEW : InRetry.SAME;

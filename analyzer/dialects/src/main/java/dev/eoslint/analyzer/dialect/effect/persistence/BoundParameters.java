@@ -32,7 +32,13 @@ record BoundParameters(Draft draft, State state) {
   }
 
   private Optional<AbstractValue> property(AbstractValue owner, String name) {
-    if (owner instanceof AbstractValue.Opaque) {
+    if (owner instanceof AbstractValue.Choice) {
+      // After a find-or-create, the owner is a new object or a stored one.
+      return owner.alternatives().stream()
+          .filter(each -> !(each instanceof AbstractValue.Null))
+          .map(each -> property(each, name).orElseGet(AbstractValue::opaque))
+          .reduce(AbstractValue::join);
+    } else if (owner instanceof AbstractValue.Opaque) {
       return Optional.of(
           AbstractValue.derivedFrom(owner.sources()).withTerm(Term.ofMember(owner, name)));
     }
