@@ -4,7 +4,8 @@ manager: transactionManager
 beans: |
   @Bean @Primary JpaTransactionManager transactionManager(EntityManagerFactory factory) { return new JpaTransactionManager(factory); }
 schema: |
-  CREATE TABLE accounts (id VARCHAR(64) PRIMARY KEY, total BIGINT, status VARCHAR(16), notified BOOLEAN, label VARCHAR(64), last_event VARCHAR(64));
+  CREATE TABLE accounts (id VARCHAR(64) PRIMARY KEY, total BIGINT, status VARCHAR(16), notified BOOLEAN, label VARCHAR(64), last_event VARCHAR(64), last_debit VARCHAR(64));
+  CREATE TABLE bans (id VARCHAR(64) PRIMARY KEY);
   CREATE TABLE holds (id VARCHAR(64) PRIMARY KEY, account VARCHAR(64));
   CREATE TABLE carts (id VARCHAR(64) PRIMARY KEY);
   CREATE TABLE receipts (id VARCHAR(64) PRIMARY KEY);
@@ -15,7 +16,7 @@ schema: |
   CREATE TABLE cartons (id VARCHAR(64) PRIMARY KEY, version BIGINT);
   CREATE TABLE crates (id UUID PRIMARY KEY);
 given: |
-  INSERT INTO accounts VALUES ('ann', 100, 'PENDING', false, NULL, NULL); INSERT INTO holds VALUES ('ann', 'ann'); INSERT INTO carts VALUES ('ann')
+  INSERT INTO accounts VALUES ('ann', 100, 'PENDING', false, NULL, NULL, NULL); INSERT INTO holds VALUES ('ann', 'ann'); INSERT INTO carts VALUES ('ann')
 imports: |
   jakarta.persistence.Column
   jakarta.persistence.Entity
@@ -37,6 +38,7 @@ fields:
   accounts: Accounts
   holds: Holds
   carts: Carts
+  bans: Bans
   receipts: Receipts
   postings: Postings
   tickets: Tickets
@@ -57,6 +59,7 @@ types:
       private boolean notified;
       private String label;
       private String lastEvent;
+      private String lastDebit;
       public long getTotal() { return total; }
       public void setTotal(long total) { this.total = total; }
       public Status getStatus() { return status; }
@@ -81,6 +84,10 @@ types:
       int move(String id, Status status, Status next);
       @Transactional @Modifying(flushAutomatically = true, clearAutomatically = true) @Query("UPDATE Account a SET a.total = a.total - :amount WHERE a.id = :id")
       int debit(String id, long amount);
+      @Transactional @Modifying(flushAutomatically = true, clearAutomatically = true) @Query("UPDATE Account a SET a.status = :next WHERE a.id = :id AND a.status <> :status")
+      int moveUnless(String id, Status status, Status next);
+      @Transactional @Modifying(flushAutomatically = true, clearAutomatically = true) @Query("UPDATE Account a SET a.total = a.total - :amount, a.lastDebit = :stored WHERE a.id = :id AND (a.lastDebit IS NULL OR a.lastDebit <> :excluded)")
+      int debitOnce(String id, long amount, String excluded, String stored);
     }
   Hold: |
     @Entity
@@ -101,6 +108,14 @@ types:
     }
   Carts: |
     public interface Carts extends JpaRepository<Cart, String> {}
+  Ban: |
+    @Entity
+    @Table(name = "bans")
+    public class Ban {
+      @Id private String id;
+    }
+  Bans: |
+    public interface Bans extends JpaRepository<Ban, String> {}
   Receipt: |
     @Entity
     @Table(name = "receipts")
@@ -149,7 +164,9 @@ types:
       Note(String account) { this.account = account; }
     }
   Notes: |
-    public interface Notes extends JpaRepository<Note, Long> {}
+    public interface Notes extends JpaRepository<Note, Long> {
+      long countByAccount(String account);
+    }
   Parcel: |
     @Entity
     @Table(name = "parcels")
@@ -265,6 +282,33 @@ checks:
   holds-deleted:
     seen: holds.deleteByAccount(event.account()) == 0
     fresh: holds.deleteByAccount(event.account()) > 0
+  # Decoys: conditions that are no checks, and checks with one part changed.
+  unrelated-lookup:
+    seen: bans.existsById(event.account())
+    fresh: '!bans.existsById(event.account())'
+  row-counted:
+    seen: accounts.moveUnless(event.account(), Status.CLOSED, Status.APPROVED) == 0
+    fresh: accounts.moveUnless(event.account(), Status.CLOSED, Status.APPROVED) > 0
+  row-replaced:
+    before: receipts.findById(id).ifPresent(receipts::delete); receipts.flush(); receipts.save(new Receipt(id));
+    seen: event.amount() < 0
+    fresh: event.amount() >= 0
+  limit:
+    seen: notes.countByAccount(event.account()) >= 50
+    fresh: notes.countByAccount(event.account()) < 50
+    mark: notes.save(new Note(event.account()));
+  receipt-under-other-key:
+    seen: receipts.existsById(id)
+    fresh: '!receipts.existsById(id)'
+    mark: receipts.save(new Receipt("done-" + id));
+  last-event-stores-account:
+    before: Account account = accounts.findById(event.account()).orElseThrow();
+    seen: event.eventId().equals(account.getLastEvent())
+    fresh: '!event.eventId().equals(account.getLastEvent())'
+    mark: account.setLastEvent(event.account()); accounts.save(account);
+  status-kept:
+    seen: accounts.move(event.account(), Status.PENDING, Status.PENDING) == 0
+    fresh: accounts.move(event.account(), Status.PENDING, Status.PENDING) > 0
 
 writes:
   set: Account labelled = accounts.findById(event.account()).orElseThrow(); labelled.setLabel(event.eventId()); accounts.save(labelled);
@@ -276,6 +320,8 @@ writes:
   save-with-null-version: cartons.save(new Carton(id));
   delete-by-id: carts.deleteById(event.account());
   delete-if-present: carts.findById(event.account()).ifPresent(carts::delete);
+  subtract-once: accounts.debitOnce(event.account(), event.amount(), id, id);
+  subtract-storing-other-id: accounts.debitOnce(event.account(), event.amount(), event.eventId(), event.account());
 
 reads:
   status: accounts.findById(event.account()).orElseThrow().getStatus()

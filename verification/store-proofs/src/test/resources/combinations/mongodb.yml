@@ -1,7 +1,8 @@
 server: mongodb
 starter: data-mongodb
 given: |
-  {insert: 'account', documents: [{_id: 'ann', total: 100, status: 'PENDING'}]}
+  {insert: 'account', documents: [{_id: 'ann', total: 100, status: 'PENDING', revision: 0}]}
+  {insert: 'voucher', documents: [{_id: 'a', state: 'FREE'}, {_id: 'b', state: 'FREE'}, {_id: 'c', state: 'FREE'}]}
   {insert: 'hold', documents: [{_id: 'ann', account: 'ann'}]}
   {insert: 'cart', documents: [{_id: 'ann'}]}
 imports: |
@@ -31,6 +32,8 @@ types:
       private long total;
       private String status;
       private String label;
+      private long revision;
+      private java.util.List<String> applied;
       public long getTotal() { return total; }
       public void setTotal(long total) { this.total = total; }
       public String getStatus() { return status; }
@@ -146,6 +149,30 @@ checks:
     seen: '!mongo.exists(Query.query(Criteria.where("_id").is(event.account())), "hold")'
     fresh: mongo.exists(Query.query(Criteria.where("_id").is(event.account())), Hold.class)
     mark: holds.deleteById(event.account());
+  # Decoys: conditions that are no checks, and checks with one part changed.
+  unrelated-lookup:
+    seen: mongo.exists(Query.query(Criteria.where("_id").is(event.account())), "blocklist")
+    fresh: '!mongo.exists(Query.query(Criteria.where("_id").is(event.account())), "blocklist")'
+  row-counted:
+    before: UpdateResult matched = mongo.updateFirst(Query.query(Criteria.where("_id").is(event.account()).and("status").ne("CLOSED")), new Update().set("status", "APPROVED"), Account.class);
+    seen: matched.getMatchedCount() == 0
+    fresh: matched.getMatchedCount() > 0
+  row-replaced:
+    before: receipts.findById(id).ifPresent(receipts::delete); receipts.save(new Receipt(id));
+    seen: event.amount() < 0
+    fresh: event.amount() >= 0
+  receipt-under-other-key:
+    seen: receipts.existsById(id)
+    fresh: '!receipts.existsById(id)'
+    mark: receipts.save(new Receipt("done-" + id));
+  version-below:
+    before: UpdateResult raised = mongo.updateFirst(Query.query(Criteria.where("_id").is(event.account()).and("revision").lt(event.amount())), new Update().set("revision", event.amount()), "account");
+    seen: raised.getMatchedCount() == 0
+    fresh: raised.getMatchedCount() > 0
+  version-at-most:
+    before: UpdateResult raised = mongo.updateFirst(Query.query(Criteria.where("_id").is(event.account()).and("revision").lte(event.amount())), new Update().set("revision", event.amount()), "account");
+    seen: raised.getMatchedCount() == 0
+    fresh: raised.getMatchedCount() > 0
 
 writes:
   set: mongo.updateFirst(Query.query(Criteria.where("_id").is(event.account())), new Update().set("label", event.eventId()), Account.class);
@@ -155,6 +182,9 @@ writes:
   save-without-id: notes.save(new Note(event.account()));
   insert-under-id: cartons.insert(new Carton(id));
   delete-by-id: carts.deleteById(event.account());
+  subtract-once: mongo.updateFirst(Query.query(Criteria.where("_id").is(event.account()).and("applied").ne(id)), new Update().inc("total", -event.amount()).push("applied", id), Account.class);
+  subtract-storing-other-id: mongo.updateFirst(Query.query(Criteria.where("_id").is(event.account()).and("applied").ne(event.eventId())), new Update().inc("total", -event.amount()).push("applied", event.account()), Account.class);
+  take-next-free: mongo.updateFirst(Query.query(Criteria.where("state").is("FREE")), new Update().set("state", "TAKEN").set("owner", event.account()), "voucher");
 
 reads:
   status: accounts.findById(event.account()).orElseThrow().getStatus()

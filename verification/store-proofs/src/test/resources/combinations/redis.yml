@@ -47,6 +47,22 @@ checks:
     before: long balance = Long.parseLong(redis.opsForValue().get("total:" + event.account()));
     seen: balance < event.amount()
     fresh: balance >= event.amount()
+  # Decoys: conditions that are no checks, and checks with one part changed.
+  unrelated-lookup:
+    seen: redis.hasKey("blocked:" + event.account())
+    fresh: '!redis.hasKey("blocked:" + event.account())'
+  limit:
+    before: long used = redis.opsForValue().increment("used:" + event.account());
+    seen: used > 50
+    fresh: used <= 50
+  key-replaced:
+    before: redis.delete("seen:" + id); Boolean claimed = redis.opsForValue().setIfAbsent("seen:" + id, "1");
+    seen: Boolean.FALSE.equals(claimed)
+    fresh: Boolean.TRUE.equals(claimed)
+  mark-under-other-key:
+    seen: redis.hasKey("seen:" + id)
+    fresh: '!redis.hasKey("seen:" + id)'
+    mark: redis.opsForValue().set("done:" + id, "1");
 
 writes:
   set: redis.opsForValue().set("parcel:" + id, event.account());
