@@ -29,7 +29,8 @@ import javax.xml.stream.XMLStreamException;
 @TextParser
 final class SchemaFiles {
   private static final Pattern DEFINITION =
-      Pattern.compile("(?i)\\b(create|alter|drop|rename)\\s+(table|unique|index)\\b");
+      Pattern.compile(
+          "(?i)\\b(create|alter|drop|rename)\\s++(?:\\w++\\s++){0,2}?(table|unique|index)\\b");
   private static final Pattern FORMATTED_SQL = Pattern.compile("(?i)\\W*liquibase formatted sql");
 
   private static final Pattern ROOT_SETTING =
