@@ -68,12 +68,13 @@ public record RepeatedEffects(String where, String cause) {
     if (effect.basis() == Basis.IGNORED_KEY) {
       return ignoredKey(effect);
     }
+    boolean hasFlawedGuard =
+        effect.evidence().stream()
+            .anyMatch(each -> each.kind() != IdempotencyEvidence.Kind.REFUTED_CHECK);
     String fault =
         !effect.kind().isRequest()
             ? "is not idempotent"
-            : effect.evidence().isEmpty()
-                ? "has no idempotency key"
-                : "has no usable idempotency key";
+            : hasFlawedGuard ? "has no usable idempotency key" : "has no idempotency key";
     String why =
         effect.evidence().stream()
             .findFirst()
@@ -81,9 +82,9 @@ public record RepeatedEffects(String where, String cause) {
             .orElse("");
     // With a constant key the receiver drops new events instead of repeating old ones.
     String harm =
-        why.isEmpty()
-            ? "%s, and %s.".formatted(cause, effect.reason())
-            : "%s, and a retry cannot be told from a new event.".formatted(cause);
+        hasFlawedGuard
+            ? "%s, and a retry cannot be told from a new event.".formatted(cause)
+            : "%s, and %s.".formatted(cause, effect.reason());
     return explained(
         Problem.at(effect.site(), message(subject(effect), effect, fault)).withWhy(why + harm),
         effect,

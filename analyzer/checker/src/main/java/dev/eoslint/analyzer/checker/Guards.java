@@ -23,6 +23,7 @@ import java.util.Set;
 final class Guards {
   private final ScenarioRunner runner;
   private final Map<BranchChoices, Map<Step, Guard>> byRoute = new HashMap<>();
+  private final PassedChecks passed = new PassedChecks();
 
   /**
    * A lookup or seek.
@@ -38,6 +39,14 @@ final class Guards {
   /** Returns the lookup or seek that keeps a finished record from repeating {@code step}. */
   Optional<Guard> of(Step step, BranchChoices route) {
     return Optional.ofNullable(byRoute.computeIfAbsent(route, this::guardsOn).get(step));
+  }
+
+  /**
+   * Returns the checks that a finished record has got past to repeat {@code step}, on any route
+   * tried.
+   */
+  Set<Site> passedBefore(Step step) {
+    return passed.before(step);
   }
 
   /** Returns whether a first delivery does work after {@code claim} that a redelivery skips. */
@@ -106,6 +115,7 @@ final class Guards {
     Durable end = first.state();
     Run second =
         runner.run(alone.after(new Durable(Durable.EMPTY.committed(), end.stored(), end.rows())));
+    passed.add(first, second);
     List<RunEvent> again = second.events();
     Set<Step> repeated = History.counts(again, 1).keySet();
     Map<Step, Guard> found = new HashMap<>();

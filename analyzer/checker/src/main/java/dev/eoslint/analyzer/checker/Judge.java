@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -96,7 +97,18 @@ final class Judge {
         skipsMalformed,
         standIns,
         holding,
-        retried.open().stream().filter(each -> skipsOf(each.call()).findAny().isEmpty()).toList());
+        retried.open().stream().filter(each -> skipsOf(each.call()).findAny().isEmpty()).toList(),
+        refutedChecks(retried));
+  }
+
+  /** Returns, for each call that no route has shown a guard of, the checks that let it repeat. */
+  private Map<Step, Set<Site>> refutedChecks(SecondRuns retried) {
+    return violations.values().stream()
+        .filter(each -> each.cause() == Cause.REDELIVERED && each.doubt().isEmpty())
+        .map(Violation::step)
+        .filter(step -> !guarded.containsKey(step) && !retried.skips(step))
+        .distinct()
+        .collect(Collectors.toMap(step -> step, guards::passedBefore));
   }
 
   /**

@@ -45,6 +45,14 @@ record Redelivery(Run first, Durable stored, Run retry) {
     return found;
   }
 
+  /** Returns the calls that have taken effect in the first run, and not in the retry. */
+  List<Step> skippedCalls() {
+    Set<Step> again = History.counts(retry.events(), 1).keySet();
+    return History.counts(first.events(), 1).keySet().stream()
+        .filter(call -> !again.contains(call))
+        .toList();
+  }
+
   /** Returns what is at stake on the ways of this retry that were not tried. */
   Optional<Divergence> untried() {
     return retry.sightings().isEmpty() ? Optional.empty() : atFirstSend(Kind.SKIPS_SEND);

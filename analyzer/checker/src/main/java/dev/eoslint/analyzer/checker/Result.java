@@ -25,6 +25,8 @@ import java.util.Set;
  * @param standIns the lost sends that only a failure of other work leads to
  * @param holding the calls that some run has seen put a record into a collection
  * @param openRetries the ways in which a retry may differ from the first run, without proof
+ * @param refutedChecks for each call that a finished record repeats and that nothing is seen to
+ *     guard, the lookups and inserts that have let it pass
  */
 public record Result(
     List<Violation> violations,
@@ -39,7 +41,8 @@ public record Result(
     Set<Site> skipsMalformed,
     Set<Step> standIns,
     Set<Site> holding,
-    List<Divergence> openRetries) {
+    List<Divergence> openRetries,
+    Map<Step, Set<Site>> refutedChecks) {
   /** The attempts of a call, and the waits between them as far as they are known. */
   public record Retries(int attempts, long backOffMillis) {}
 }

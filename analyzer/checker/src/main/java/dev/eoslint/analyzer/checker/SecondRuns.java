@@ -32,6 +32,7 @@ final class SecondRuns {
   private final Map<Step, Violation> proven = new LinkedHashMap<>();
   private final Map<Step, Divergence> possible = new LinkedHashMap<>();
   private final Set<Run> compared = new HashSet<>();
+  private final Set<Step> skipped = new HashSet<>();
 
   /**
    * Compares the two runs of a transactional pipeline on each route. Once the search has spent its
@@ -63,11 +64,20 @@ final class SecondRuns {
     return possible.values().stream().filter(each -> !proven.containsKey(each.call())).toList();
   }
 
+  /**
+   * Returns whether the usual retry on some route leaves out a call of its first run. These runs go
+   * through mappers that the rest of the search only outlines, so they can see more checks.
+   */
+  boolean skips(Step call) {
+    return skipped.contains(call);
+  }
+
   private void compare(BranchChoices route) {
     List<Redelivery> ways = waysOn(route);
     if (ways.isEmpty() || !compared.add(ways.get(0).first())) {
       return;
     }
+    skipped.addAll(ways.get(0).skippedCalls());
     List<Map<Divergence, Boolean>> results = ways.stream().map(Redelivery::divergences).toList();
     boolean exhaustive = ways.size() <= MOST_TURNS;
     for (Map<Divergence, Boolean> result : results) {

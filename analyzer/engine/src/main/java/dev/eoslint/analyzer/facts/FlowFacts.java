@@ -145,7 +145,7 @@ public final class FlowFacts {
                         effect.evidence().stream()
                             .filter(
                                 each ->
-                                    each.accepted()
+                                    (each.accepted() && !isRefuted(each, shown.getValue()))
                                         || each.kind() == IdempotencyEvidence.Kind.QUEUED_DELETE
                                         || each.kind() == IdempotencyEvidence.Kind.MISSING_ROW),
                         shown.getValue().stream())
@@ -157,9 +157,18 @@ public final class FlowFacts {
                     .anyMatch(
                         each ->
                             each.accepted()
-                                || each.kind() == IdempotencyEvidence.Kind.BLOCKED_WORK))
+                                || each.kind() == IdempotencyEvidence.Kind.BLOCKED_WORK
+                                || each.kind() == IdempotencyEvidence.Kind.REFUTED_CHECK))
         .map(evidence -> Actions.copy(effect, evidence, effect.path(), fails(effect, evidence)))
         .orElse(effect);
+  }
+
+  private static boolean isRefuted(IdempotencyEvidence guard, Set<IdempotencyEvidence> shown) {
+    return shown.stream()
+        .anyMatch(
+            each ->
+                each.kind() == IdempotencyEvidence.Kind.REFUTED_CHECK
+                    && each.site().equals(guard.site()));
   }
 
   /** The pipeline can show that a handler does not end the failure, or that a guard avoids it. */

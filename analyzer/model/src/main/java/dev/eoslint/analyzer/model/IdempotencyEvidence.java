@@ -94,6 +94,9 @@ public record IdempotencyEvidence(
     MISSING_ROW,
     /** Never accepted: the delete at the site runs only after the insert that it makes room for. */
     @Internal
-    QUEUED_DELETE
+    QUEUED_DELETE,
+    /** Never accepted: a simulated redelivery has got past the condition at the site. */
+    @Internal
+    REFUTED_CHECK
   }
 }

@@ -319,6 +319,7 @@ final class LoadedRows {
     if (field.isTransient()) {
       unsaved.add(field.name());
     }
+    machine.run.storesOfChangedEntities.add(loaded.getOrDefault(entity.symbol(), ""));
     columnsOf(entity).put(field.name(), value);
     assigned
         .computeIfAbsent(

@@ -47,6 +47,7 @@ public final class Run {
   final Map<Site, Doubt> doubts = new TreeMap<>();
   final Map<String, Insert> inserts = new TreeMap<>();
   final Set<Durable.Key> rowsRead = new HashSet<>();
+  final Set<String> storesOfChangedEntities = new HashSet<>();
   final Set<Trait> traits = EnumSet.noneOf(Trait.class);
   @Nullable Site keptFailure;
   @Nullable Site failedRound;
@@ -297,6 +298,13 @@ public final class Run {
   /** Returns the rows that it has looked for, whether or not they were there. */
   public Set<Durable.Key> rowsRead() {
     return rowsRead;
+  }
+
+  /**
+   * Returns the stores of the loaded entities that it has changed, whether or not it saves them.
+   */
+  public Set<String> storesOfChangedEntities() {
+    return storesOfChangedEntities;
   }
 
   public boolean shows(Trait trait) {

@@ -23,6 +23,7 @@ import dev.eoslint.analyzer.model.PassGrounds;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.pipeline.program.Accesses;
 import dev.eoslint.analyzer.pipeline.program.FlowCode;
+import dev.eoslint.analyzer.pipeline.search.RefutedChecks;
 import dev.eoslint.analyzer.pipeline.search.Search;
 import java.util.List;
 import java.util.Optional;
@@ -90,6 +91,9 @@ public record Effects(FlowCode code, Search search, FlowFacts flows, StoreSetup 
   }
 
   private void add(Effect effect, Event event, FlowFact flow) {
+    new RefutedChecks(search)
+        .before(event)
+        .forEach(check -> flows.guards(effect.site(), effect.path(), check));
     if (effect.repetition() != Effect.Repetition.SAME_END_STATE
         && effect.evidence().stream().noneMatch(IdempotencyEvidence::accepted)) {
       search

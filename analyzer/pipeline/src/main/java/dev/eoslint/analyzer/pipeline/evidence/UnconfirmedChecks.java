@@ -24,6 +24,7 @@ record UnconfirmedChecks(FlowCode code, Search search) {
         .forEach(
             event ->
                 Accesses.effectOf(event)
+                    .map(flows::withGuard)
                     .flatMap(UnconfirmedChecks::checkOf)
                     .filter(
                         check ->

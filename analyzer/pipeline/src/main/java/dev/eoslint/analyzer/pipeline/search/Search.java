@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -189,6 +190,15 @@ public final class Search {
         .findFirst();
   }
 
+  /** Returns the lookups and inserts that never keep a finished record from an effect. */
+  Set<Site> checksRefutedFor(Event effect) {
+    return pipeline().stream()
+        .flatMap(part -> part.result().refutedChecks().entrySet().stream())
+        .filter(each -> isAt(each.getKey(), effect))
+        .flatMap(each -> each.getValue().stream())
+        .collect(Collectors.toSet());
+  }
+
   /** Returns whether a run has got to an effect, and none has repeated it for a finished record. */
   public boolean skipsRedelivery(Event effect) {
     return reaches(effect)
@@ -292,6 +302,9 @@ public final class Search {
   public boolean defeatsGuard(Violation violation) {
     return violation.step().action() instanceof Step.Access access
         && access.repetition() == Step.Repetition.ADDS
+        && pipeline()
+            .filter(part -> part.result().guards().containsKey(violation.step()))
+            .isPresent()
         && code.events(event -> isAt(violation.step(), event))
             .anyMatch(
                 event ->

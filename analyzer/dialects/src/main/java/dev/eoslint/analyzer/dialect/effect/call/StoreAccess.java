@@ -25,10 +25,12 @@ import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.Effect.Repetition;
 import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.FailureDomain;
+import dev.eoslint.analyzer.model.Value;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What a catalogued call reads from or writes to a key-value or document store. */
@@ -37,6 +39,7 @@ public record StoreAccess(
 
   /** Says that the result shows what the store holds. */
   private void checks(Check.Kind kind, String returned) {
+    noteKeyPattern();
     Check check = Check.of(kind, outcome.call(), store(), invocation);
     if (draft.name().isPresent() || !returned.isEmpty()) {
       StoreLog.checks(check, returned, outcome.result(), invocation);
@@ -59,6 +62,7 @@ public record StoreAccess(
   /** Reports the effect of the call, and records it as a write unless it only reads. */
   public void happens(WriteDescription write) {
     outcome.report(kind(), write);
+    noteKeyPattern();
     if (write.rewritten().isPresent()) {
       StoreLog.changesAmount(store(), outcome.details(), invocation);
       return;
@@ -129,6 +133,26 @@ public record StoreAccess(
                         entry,
                         StoredConstants.of(
                             invocation.argumentOrOpaque(keys.size()), invocation.state()))));
+  }
+
+  /**
+   * Notes the constant parts of a key, which tell {@code "job:" + id} from {@code "job:" + id +
+   * ":draft"}. Only keys with equally many variables are compared, since one variable may hold what
+   * another key spells out.
+   */
+  private void noteKeyPattern() {
+    if (kind() == EffectKind.KEY_VALUE_STORE
+        && draft.name().isEmpty()
+        && invocation.argumentOrOpaque(0).asValue() instanceof Value.Composite key) {
+      long variables = key.parts().stream().filter(part -> part.text().isEmpty()).count();
+      String pattern =
+          key.parts().stream()
+              .map(part -> part.text().orElse("?"))
+              .collect(Collectors.joining("", "", "\n"));
+      if (!pattern.contains("*")) {
+        StoreLog.prefixesKeys(store(), Map.of(variables + " variables", pattern), invocation);
+      }
+    }
   }
 
   /** Returns the name of an entry in a key-value store, if its key space is known. */

@@ -1,13 +1,8 @@
 package dev.eoslint.analyzer.dialect.effect.guard;
 
-import dev.eoslint.analyzer.engine.domain.Frame;
-import dev.eoslint.analyzer.engine.query.Syntax;
-import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Site;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * A branch on the result of a check that every path to some code has taken.
@@ -41,32 +36,5 @@ record Guard(Check check, Site condition, boolean taken, Optional<Boolean> found
   /** Whether the code runs for rows that exist, as after looking up the customer of an order. */
   boolean requiresRow() {
     return check.kind() == Check.Kind.LOOKUP && check.constant().isEmpty() && found.orElse(false);
-  }
-
-  /**
-   * Whether it only asks if there is room, as {@code entries.size() < 100} does. A retry finds room
-   * too.
-   */
-  boolean testsLimit(Frame frame) {
-    return found.isEmpty()
-        && check.kind() == Check.Kind.LOOKUP
-        && Syntax.methodAround(condition, frame).stream()
-            .flatMap(method -> method.find(Expression.Binary.class))
-            .filter(test -> test.site().equals(condition))
-            .anyMatch(
-                test ->
-                    Set.of("<", "<=", ">", ">=").contains(test.operator())
-                        && (isLimit(test.left(), test.right())
-                            || isLimit(test.right(), test.left())));
-  }
-
-  private static boolean isLimit(Expression size, Expression limit) {
-    return size.isCallOf("size")
-        && (limit instanceof Expression.Literal number
-            ? !Set.of("0", "1").contains(number.text())
-            : limit
-                .lastName()
-                .filter(name -> name.equals(name.toUpperCase(Locale.ROOT)))
-                .isPresent());
   }
 }

@@ -71,7 +71,7 @@ public final class GuardLedger {
 
   private final Set<Optional<String>> changedInPlace = new HashSet<>();
   private final Map<Place, Frame> frames = new HashMap<>();
-  private final Set<Write> written = new HashSet<>();
+
   private final Set<Store> commanded = new HashSet<>();
 
   /** The checks of which no argument is seen to come from the record. */
@@ -109,7 +109,7 @@ public final class GuardLedger {
             Checks.guardsOf(invocation),
             !invocation.frame().handlesException(),
             UnitOfWork.around(invocation.frame()));
-    written.add(write);
+
     taken.addAll(entry.guards);
     for (Check check : Checks.made(state)) {
       if (write.store().mayBe(check.store())) {
@@ -310,17 +310,7 @@ public final class GuardLedger {
                   IdempotencyEvidence.Kind.DUPLICATE_CHECK))
           .filter(any -> !guard.found().orElse(true) && commanded.contains(check.store()));
     }
-    // A test of what rows of an unknown table hold may be any validation.
-    boolean vague =
-        guard.found().isEmpty()
-            && check.kind() == Check.Kind.LOOKUP
-            && check.column().isEmpty()
-            && check.store().equals(Store.of(FailureDomain.RELATIONAL_DATABASE, ""));
-    boolean holds =
-        !vague
-            && !testsAmount(guard)
-            && !guard.testsLimit(effect)
-            && stopsRetry(guard, write -> write.runsWith(effect));
+    boolean holds = !testsAmount(guard) && stopsRetry(guard, write -> write.runsWith(effect));
     if (!holds && (guard.found().orElse(true) || check.column().isPresent())) {
       return Optional.empty();
     }
@@ -459,15 +449,7 @@ public final class GuardLedger {
           .anyMatch(
               entry -> entry.write.kind() == Write.Kind.DELETE && entry.guards.contains(guard));
     }
-    // An inbox may be filled by another entry point, such as a record interceptor.
-    return !marks.isEmpty()
-        || (check.store().isNamedLikeInbox()
-            && written.stream().anyMatch(write -> mayFill(write, check)));
-  }
-
-  /** Returns whether a write may add what a check looks for. An update adds no row. */
-  private static boolean mayFill(Write write, Check check) {
-    return write.assigned().isEmpty() ? check.store().mayBe(write.store()) : write.affects(check);
+    return !marks.isEmpty();
   }
 
   private Set<Entry> writesAfter(Check check) {
