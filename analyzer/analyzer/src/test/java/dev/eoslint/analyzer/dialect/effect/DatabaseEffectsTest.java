@@ -75,7 +75,7 @@ class DatabaseEffectsTest {
                 .effects(
                     "JdbcTemplate jdbc; KeyHolder holder;",
                     """
-                    jdbc.update("UPDATE a SET n = n + 1, o = ? WHERE id = ? AND o < ?", 1, 2, 3);
+                    jdbc.update("UPDATE a SET n = n + 1, o = ? WHERE id = ? AND o < ?", 3, 2, 3);
                     try {
                       jdbc.update(c -> c.prepareStatement("INSERT INTO a (k) VALUES (?)",
                           new String[] {"id"}), holder);

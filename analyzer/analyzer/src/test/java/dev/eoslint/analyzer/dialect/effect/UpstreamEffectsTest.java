@@ -123,10 +123,11 @@ final class UpstreamEffectsTest {
       textBlock =
           """
           ADDS_ANOTHER_EFFECT ~ mongo.updateFirst(box(), new Update().inc("stock", -1), "a");
-          GUARDED ~ mongo.updateFirst(Query.query(Criteria.where("paid").is(false)), new Update().set("paid", true).inc("n", 1), "a");
+          GUARDED ~ mongo.updateFirst(Query.query(Criteria.where("_id").is(id).and("paid").is(false)), new Update().set("paid", true).inc("n", 1), "a");
+          ADDS_ANOTHER_EFFECT ~ mongo.updateFirst(Query.query(Criteria.where("paid").is(false)), new Update().set("paid", true).inc("n", 1), "a");
           ADDS_ANOTHER_EFFECT ~ mongo.upsert(Query.query(Criteria.where("sku").is(record.key())), new Update().set("sku", record.key()).inc("n", 1), "a");
           UNDECIDED ~ mongo.updateFirst(Query.query(Criteria.where(address).ne(1)), new Update().inc("n", 1), "a");
-          GUARDED ~ reactiveMongo.updateFirst(Query.query(Criteria.where("ids").ne(2)), new Update().inc("n", 1).push("ids", 2), "a").block();
+          GUARDED ~ reactiveMongo.updateFirst(Query.query(Criteria.where("_id").is(id).and("ids").ne(2)), new Update().inc("n", 1).push("ids", 2), "a").block();
           ADDS_ANOTHER_EFFECT ~ mongo.update(Shelf.class).matching(box()).apply(new Update().inc("stock", -1)).first();
           ADDS_ANOTHER_EFFECT ~ shelves.findAndCountById(record.key());
           GUARDED ~ shelves.countOnce(record.key(), record.value());

@@ -41,7 +41,8 @@ class GuardLedgerTest {
   private static final String MARK_EVERY_STORE =
       """
       processed.save(new ProcessedEvent(record.key()));
-      payments.save(new Payment());
+      Payment paid = new Payment(); paid.id = record.key(); paid.status = "DONE";
+      payments.save(paid);
       jdbc.update("INSERT INTO mail_log (id) VALUES (?)", record.key());
       redis.opsForValue().set("mail:" + record.key(), "1");
       redis.opsForValue().set("processed:" + record.key(), "1");

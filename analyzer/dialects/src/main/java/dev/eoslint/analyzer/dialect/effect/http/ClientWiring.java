@@ -145,12 +145,12 @@ final class ClientWiring {
                 || call.receiver()
                     .filter(scope -> scope.types().any(interceptor::mayBePartOf))
                     .isPresent()
-                || (call.expression()
-                            .methodName()
-                            .filter(LibraryName.INTERCEPTOR_REGISTRATION::matches)
-                            .isPresent()
-                        || registersInList(call))
-                    && call.arguments().anyMatch(this::mayHold));
+                || (isRegistration(call) && call.arguments().anyMatch(this::mayHold)));
+  }
+
+  private static boolean isRegistration(TypedExpression call) {
+    return call.expression().methodName().filter(LibraryName.INTERCEPTOR_REGISTRATION::matches).isPresent()
+        || registersInList(call);
   }
 
   private static boolean registersInList(TypedExpression call) {
