@@ -44,6 +44,10 @@ public final class GenericResults {
           ? known(arguments.get(0))
           : known(arguments.get(1))
               .filter(any -> method.equals("getValue") || method.equals("apply"));
+    } else if (name.equals("ConsumerRecord")) {
+      return method.equals("key")
+          ? known(arguments.get(0))
+          : known(arguments.get(1)).filter(any -> method.equals("value"));
     }
     return isMap(receiver) ? ofMap(arguments.get(0), arguments.get(1), method) : Optional.empty();
   }
