@@ -60,7 +60,13 @@ final class VerdictGaps {
       case UNSEEN_CODE -> Kind.UNSEEN_CODE;
       case ANALYSIS_LIMIT, UNREACHED_CALL -> Kind.ANALYSIS_LIMIT;
       case UNKNOWN_SETTING -> Kind.UNKNOWN_SETTING;
-      case UNDECIDED, FINDING, REJECTED_CALL, DIVERGENT_RETRY, UNKNOWN_CONDITION, NOT_SEARCHED ->
+      case UNDECIDED,
+          FINDING,
+          REJECTED_CALL,
+          DIVERGENT_RETRY,
+          UNKNOWN_CONDITION,
+          NOT_SEARCHED,
+          UNKNOWN_CONSUMER ->
           Kind.UNDECIDED;
     };
   }

@@ -124,7 +124,10 @@ public record Grounds(
     /** What the first run has stored may lead its retry another way. */
     DIVERGENT_RETRY,
     /** The run asked for no finding that a search of the pipeline could give. */
-    NOT_SEARCHED
+    NOT_SEARCHED,
+    /** The code gets records from a consumer that was not found. */
+    @Internal
+    UNKNOWN_CONSUMER
   }
 
   /** What a failure can do to a record. */

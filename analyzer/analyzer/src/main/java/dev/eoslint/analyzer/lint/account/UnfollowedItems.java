@@ -4,6 +4,8 @@ import dev.eoslint.analyzer.analysis.ReadApplication;
 import dev.eoslint.analyzer.coverage.Endpoint;
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.CoverageGap;
+import dev.eoslint.analyzer.model.Framework;
+import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.project.Modules;
@@ -82,6 +84,7 @@ final class UnfollowedItems {
                 outside.all(),
                 new UnfollowedIds(read, withId, causes).all(sends),
                 ofTransactional.stream().flatMap(gap -> of(gap, unread)),
+                ofUnknownConsumers(),
                 open.stream().filter(gap -> mayHideReader(gap, unread)).map(this::ofReader))
             .flatMap(Function.identity())
             .toList();
@@ -89,6 +92,29 @@ final class UnfollowedItems {
         items.stream(),
         new ModuleGaps(ofTransactional, modules)
             .beside(Stream.concat(followed.stream(), items.stream()).toList()));
+  }
+
+  /**
+   * Returns an item for each handler whose consumer was not found, if a framework can give that
+   * consumer a transaction. The transactions of a plain producer begin in the sources.
+   */
+  private Stream<CheckedItem> ofUnknownConsumers() {
+    Set<ApplicationModule> managed = new HashSet<>();
+    read.application().producers().stream()
+        .filter(each -> !each.identities().isEmpty() && each.framework() != Framework.KAFKA_CLIENTS)
+        .forEach(each -> addWithLibraries(each.module(), managed));
+    return read.application().flows().stream()
+        .filter(flow -> flow.consumer().isEmpty() && !flow.commitsInTransaction())
+        .filter(flow -> !flow.effects().isEmpty() || !flow.unseenWork().gaps().isEmpty())
+        .flatMap(flow -> flow.grounds().gaps().stream())
+        .filter(gap -> gap.kind() == Grounds.GapKind.UNKNOWN_CONSUMER)
+        .filter(gap -> managed.contains(moduleOf(gap.site())))
+        .map(
+            gap ->
+                Items.EFFECTS.notChecked(
+                    gap.site(),
+                    "The consumer that calls this code was not found. It may open a transaction, and the calls here were not checked for that.",
+                    Items.review("its writes and requests are safe to repeat")));
   }
 
   /** A module without transactions can still read what another writes in them. */

@@ -271,6 +271,7 @@ public final class HandlerDialect implements Dialect {
     return Grounds.assumed(entry, "The offset of a record is committed after this code has run.")
         .and(
             Grounds.open(
+                Grounds.GapKind.UNKNOWN_CONSUMER,
                 Grounds.Doubt.LOSS_AND_DUPLICATE,
                 entry,
                 "This code receives records, but eoslint could not find the consumer that calls it.",

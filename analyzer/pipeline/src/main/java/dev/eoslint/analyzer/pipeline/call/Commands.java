@@ -140,7 +140,7 @@ public record Commands(CallDefaults defaults, FactCollector facts) {
         || target.operation(method).hasOnly(Guess.HARMLESS_VERB);
   }
 
-  private static boolean staysInKafka(UnfollowedCall call, Collaborator target) {
+  static boolean staysInKafka(UnfollowedCall call, Collaborator target) {
     // A repository of topics is still a database.
     boolean named =
         !target.endsWith(Guess.DATABASE_WORD)
@@ -200,7 +200,7 @@ public record Commands(CallDefaults defaults, FactCollector facts) {
   }
 
   /** The name of a class that is not declared reads as a variable. */
-  private static boolean isStatic(UnfollowedCall call) {
+  static boolean isStatic(UnfollowedCall call) {
     return call.receiver().isEmpty()
         || Syntax.receiverAt(call.site(), call.frame())
             .flatMap(Expression::simpleName)

@@ -217,6 +217,7 @@ public final class UnreadCalls {
     return commands.roleInTransaction(call) == Commands.Role.HARMLESS
         && !UntypedReceivers.mayDoWork(call)
         && !commands.targetOf(call).isExternal()
+        && !ForeignObjects.mayBeChangedBy(call, commands.targetOf(call))
         && call.type().flatMap(JavaType::symbol).filter(TypeSymbol::isInterface).isEmpty();
   }
 }
