@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
  * @param notAnalyzed what was not analysed, as messages with their place
  * @param gaps the coverage gaps
  * @param unchecked the places that each main check, by its name, has not checked or has set aside
+ * @param effects the places of the rows of the check on effects, by their outcome
  */
 public record TreeReport(
     int javaFiles,
@@ -23,9 +24,11 @@ public record TreeReport(
     List<ReportedFinding> findings,
     List<String> notAnalyzed,
     List<ReportedGap> gaps,
-    Map<String, List<Place>> unchecked) {
+    Map<String, List<Place>> unchecked,
+    Map<String, List<Place>> effects) {
 
-  static final TreeReport NONE = new TreeReport(0, 0, List.of(), List.of(), List.of(), Map.of());
+  static final TreeReport NONE =
+      new TreeReport(0, 0, List.of(), List.of(), List.of(), Map.of(), Map.of());
 
   /** The version of the format that this class reads. */
   private static final int SCHEMA_VERSION = 1;
@@ -35,6 +38,7 @@ public record TreeReport(
     notAnalyzed = List.copyOf(notAnalyzed);
     gaps = List.copyOf(gaps);
     unchecked = Map.copyOf(unchecked);
+    effects = Map.copyOf(effects);
   }
 
   /**
@@ -63,7 +67,17 @@ public record TreeReport(
         findings,
         notAnalyzed,
         Json.list(root.path("coverage").path("gaps"), ReportedGap::of),
-        unchecked(root.path("mainChecks")));
+        unchecked(root.path("mainChecks")),
+        effects(root.path("mainChecks")));
+  }
+
+  private static Map<String, List<Place>> effects(JsonNode rows) {
+    return rows.valueStream()
+        .filter(row -> row.path("check").asText().equals("effects"))
+        .collect(
+            Collectors.groupingBy(
+                row -> row.path("outcome").asText(),
+                Collectors.mapping(Json::place, Collectors.toList())));
   }
 
   private static Map<String, List<Place>> unchecked(JsonNode rows) {

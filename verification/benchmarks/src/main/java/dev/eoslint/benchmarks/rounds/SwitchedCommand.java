@@ -31,8 +31,7 @@ public final class SwitchedCommand implements Callable<Integer> {
             service ->
                 grades.add(
                     set.rowsOf(service, "labels.tsv"),
-                    set.lint(service, List.of(service.text("folders").split(",", -1)), ".")
-                        .findings()));
+                    set.lint(service, List.of(service.text("folders").split(",", -1)), ".")));
     grades.lines().forEach(System.out::println);
     return complete ? 0 : 1;
   }

@@ -2,6 +2,7 @@ package dev.eoslint.benchmarks.rounds;
 
 import dev.eoslint.benchmarks.report.Place;
 import dev.eoslint.benchmarks.report.ReportedFinding;
+import dev.eoslint.benchmarks.report.TreeReport;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -20,10 +21,11 @@ final class WriteGrades {
   private int trueWarnings;
   private int harmful;
   private int found;
+  private int unchecked;
 
-  void add(List<Row> labels, List<ReportedFinding> findings) {
+  void add(List<Row> labels, TreeReport report) {
     List<ReportedFinding> failing =
-        findings.stream()
+        report.findings().stream()
             .filter(
                 finding ->
                     finding.rule().contains("external-effect")
@@ -41,17 +43,34 @@ final class WriteGrades {
         faults.add("warned, but %s: %s %s".formatted(label, warning.repository(), warning.where()));
       }
     }
-    for (Row write :
-        labels.stream().filter(each -> each.oneOf("label", LABELS).equals("harmful")).toList()) {
-      harmful++;
-      if (failing.stream().anyMatch(warning -> reports(warning.place(), write))) {
-        found++;
-      } else {
-        faults.add(
-            "missed: %s %s:%d"
-                .formatted(write.text("repo"), write.text("file"), write.number("first")));
-      }
+    labels.stream()
+        .filter(each -> each.oneOf("label", LABELS).equals("harmful"))
+        .forEach(write -> addHarmful(write, failing, report));
+  }
+
+  /** A write that is folded into the warning on another still has its own failed row. */
+  private void addHarmful(Row write, List<ReportedFinding> failing, TreeReport report) {
+    harmful++;
+    if (failing.stream().anyMatch(warning -> reports(warning.place(), write))
+        || rows(report, "failed").anyMatch(row -> isAt(row, write))) {
+      found++;
+      return;
     }
+    boolean named =
+        rows(report, "not-checked")
+            .anyMatch(row -> reports(row, write) || isListed(row, write, "path"));
+    unchecked += named ? 1 : 0;
+    faults.add(
+        "%s: %s %s:%d"
+            .formatted(
+                named ? "not checked" : "missed",
+                write.text("repo"),
+                write.text("file"),
+                write.number("first")));
+  }
+
+  private static Stream<Place> rows(TreeReport report, String outcome) {
+    return report.effects().getOrDefault(outcome, List.of()).stream();
   }
 
   private static Optional<String> worst(Stream<Row> writes) {
@@ -67,11 +86,17 @@ final class WriteGrades {
   }
 
   private static boolean reports(Place place, Row write) {
-    List<String> others = Stream.of(write.text("also").split(",", -1)).map(String::strip).toList();
+    return isAt(place, write) || isListed(place, write, "also");
+  }
+
+  private static boolean isListed(Place place, Row write, String column) {
+    if (!write.has(column)) {
+      return false;
+    }
+    List<String> listed = Stream.of(write.text(column).split(",", -1)).map(String::strip).toList();
     String name = place.file().substring(place.file().lastIndexOf('/') + 1);
-    return isAt(place, write)
-        || IntStream.rangeClosed(place.firstLine(), place.lastLine())
-            .anyMatch(line -> others.contains(name + ":" + line));
+    return IntStream.rangeClosed(place.firstLine(), place.lastLine())
+        .anyMatch(line -> listed.contains(name + ":" + line));
   }
 
   List<String> lines() {
@@ -79,7 +104,9 @@ final class WriteGrades {
             faults.stream(),
             Stream.of(
                 "Warnings that are true: %d of %d".formatted(trueWarnings, warnings),
-                "Harmful writes that fail the build: %d of %d".formatted(found, harmful)))
+                "Harmful writes that fail the build: %d of %d".formatted(found, harmful),
+                "Harmful writes that are only not checked: " + unchecked,
+                "Harmful writes that pass both gates: " + (harmful - found - unchecked)))
         .toList();
   }
 }

@@ -41,13 +41,47 @@ final class SwitchedServicesTest {
             write(
                 "labels.tsv",
                 "repo\tfile\tfirst\tlast\tlabel\talso\na/b\tA.java\t1\t1\tharmful\tA.java:9\na/b\tA.java\t2\t2\tharmful\t-\na/b\tA.java\t3\t4\tsafe\t-\n")),
-        List.of(finding("warning", 9), finding("info", 2), finding("warning", 4)));
+        report(
+            List.of(finding("warning", 9), finding("info", 2), finding("warning", 4)), Map.of()));
     assertThat(grades.lines())
         .containsExactly(
             "warned, but safe: a/b A.java:4",
             "missed: a/b A.java:2",
             "Warnings that are true: 1 of 2",
-            "Harmful writes that fail the build: 1 of 2");
+            "Harmful writes that fail the build: 1 of 2",
+            "Harmful writes that are only not checked: 0",
+            "Harmful writes that pass both gates: 1");
+  }
+
+  @Test
+  void rowOnThePathOfAWriteNamesItButFailsNothing() throws IOException {
+    String row = "a/b\tA.java\t%1$s\t%1$s\tharmful\t\tA.java:%2$s\n";
+    WriteGrades grades = new WriteGrades();
+
+    grades.add(
+        Row.read(
+            write(
+                "labels.tsv",
+                "repo\tfile\tfirst\tlast\tlabel\talso\tpath\n"
+                    + row.formatted(1, 8)
+                    + row.formatted(2, 9)
+                    + row.formatted(3, 1))),
+        report(
+            List.of(),
+            Map.of(
+                "failed",
+                List.of(new Place("A.java", 1, 1)),
+                "not-checked",
+                List.of(new Place("A.java", 9, 9)))));
+
+    assertThat(grades.lines())
+        .containsExactly(
+            "not checked: a/b A.java:2",
+            "missed: a/b A.java:3",
+            "Warnings that are true: 0 of 0",
+            "Harmful writes that fail the build: 1 of 3",
+            "Harmful writes that are only not checked: 1",
+            "Harmful writes that pass both gates: 1");
   }
 
   @Test
@@ -89,11 +123,17 @@ final class SwitchedServicesTest {
             List.of(first, finding("warning", 5)),
             List.of(),
             List.of(),
-            Map.of("effects", List.of(new Place("A.java", 2, 2)))));
+            Map.of("effects", List.of(new Place("A.java", 2, 2))),
+            Map.of()));
     assertThat(grades.render())
         .startsWith("not checked: a/b A.java:2 effects\nmissed: a/b A.java:3 effects\n")
         .containsPattern("effects +1 +1 +1")
         .endsWith("False findings: 1 of 2, and 1 not judged\n");
+  }
+
+  private static TreeReport report(
+      List<ReportedFinding> findings, Map<String, List<Place>> effects) {
+    return new TreeReport(1, 1, findings, List.of(), List.of(), Map.of(), effects);
   }
 
   private static ReportedFinding finding(String severity, int line) {
