@@ -58,7 +58,8 @@ public record TransactionalEffects(RepeatedEffects wording) {
           UNKNOWN_ROW,
           GIVEN_KEY,
           IGNORED_KEY,
-          UNCONFIRMED_KEY ->
+          UNCONFIRMED_KEY,
+          REMOVED_INPUT ->
           problem;
     };
   }
@@ -182,7 +183,13 @@ public record TransactionalEffects(RepeatedEffects wording) {
   private static Optional<String> assumption(Basis basis) {
     return Optional.ofNullable(
         switch (basis) {
-          case CODE, SCHEMA_WITHOUT_KEY, UNKNOWN_ROW, GIVEN_KEY, IGNORED_KEY, UNCONFIRMED_KEY ->
+          case CODE,
+              SCHEMA_WITHOUT_KEY,
+              UNKNOWN_ROW,
+              GIVEN_KEY,
+              IGNORED_KEY,
+              UNCONFIRMED_KEY,
+              REMOVED_INPUT ->
               null;
           case UNKNOWN_SCHEMA ->
               "This assumes that no unique key stops a second row: the sources declare none.";

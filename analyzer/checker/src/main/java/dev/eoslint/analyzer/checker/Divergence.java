@@ -10,7 +10,8 @@ import java.util.Set;
 /**
  * A way in which the retry of a record differs from its first run, because of what that has stored.
  *
- * @param call the send that the retry loses or adds, or the write that differs
+ * @param call the send that the retry loses or adds, the write that differs, or the check of a
+ *     retry that fails
  * @param check the call at which the retry meets the stored state
  * @param mark the write of the first run that it meets
  */
@@ -54,6 +55,8 @@ public record Divergence(Kind kind, Step call, Step check, Site mark) {
   public enum Kind {
     /** It throws, so the send never commits. */
     THROWS,
+    /** It throws, and has no send to lose. */
+    FAILS,
     /** It returns without the send. */
     SKIPS_SEND,
     /** It publishes another outcome, in place of the send or as the send. */

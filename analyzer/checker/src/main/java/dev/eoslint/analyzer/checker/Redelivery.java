@@ -32,7 +32,7 @@ record Redelivery(Run first, Durable stored, Run retry) {
     if (retry.sightings().isEmpty()) {
       return found;
     }
-    if (retry.shows(Run.Trait.LISTENER_THREW) || (retry.passed() & 1) == 0) {
+    if (retryThrows()) {
       atFirstSend(Kind.THROWS)
           .ifPresent(lost -> found.put(lost, retry.end() != Run.End.OUT_OF_BUDGET));
     } else {
@@ -43,6 +43,31 @@ record Redelivery(Run first, Durable stored, Run retry) {
     }
     otherWrites().forEach(write -> found.put(at(Kind.OTHER_WRITE, write), false));
     return found;
+  }
+
+  /** Returns the failure of a retry that throws on the stored state, and has no send to lose. */
+  Optional<Divergence> failure() {
+    if (retry.sightings().isEmpty()
+        || !retryThrows()
+        || retry.end() == Run.End.OUT_OF_BUDGET
+        || !committed(first).isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(blamed().call())
+        .filter(call -> !isPlainInsert(call))
+        .map(call -> at(Kind.FAILS, call));
+  }
+
+  /** The violation of a unique key is judged with its insert. */
+  private static boolean isPlainInsert(Step call) {
+    return call.action() instanceof Step.Access access
+        && access.check() == null
+        && access.write() != null
+        && access.write().change() != Step.Change.DELETE;
+  }
+
+  private boolean retryThrows() {
+    return retry.shows(Run.Trait.LISTENER_THREW) || (retry.passed() & 1) == 0;
   }
 
   /** Returns the calls that have taken effect in the first run, and not in the retry. */
@@ -155,17 +180,18 @@ record Redelivery(Run first, Durable stored, Run retry) {
                     && holdsRow(row.getKey().store(), first));
   }
 
-  /**
-   * Returns a divergence, blamed on the last sighting before the retry leaves the first run's way.
-   */
   private Divergence at(Kind kind, Step call) {
-    int fork = fork();
-    Run.Sighting blamed =
-        retry.sightings().stream()
-            .filter(each -> each.events() <= fork)
-            .reduce((earlier, later) -> later)
-            .orElse(retry.sightings().get(0));
+    Run.Sighting blamed = blamed();
     return new Divergence(kind, call, blamed.call(), blamed.write());
+  }
+
+  /** Returns the last sighting before the retry leaves the first run's way. */
+  private Run.Sighting blamed() {
+    int fork = fork();
+    return retry.sightings().stream()
+        .filter(each -> each.events() <= fork)
+        .reduce((earlier, later) -> later)
+        .orElse(retry.sightings().get(0));
   }
 
   /**

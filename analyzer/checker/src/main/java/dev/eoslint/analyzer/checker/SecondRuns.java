@@ -91,6 +91,7 @@ final class SecondRuns {
         }
       }
     }
+    ways.get(0).failure().ifPresent(each -> possible.putIfAbsent(each.call(), each));
     if (!exhaustive) {
       ways.get(0).untried().ifPresent(each -> possible.putIfAbsent(each.call(), each));
     }
@@ -164,7 +165,7 @@ final class SecondRuns {
     }
     Violation.Cause cause =
         switch (divergence.kind()) {
-          case THROWS -> Violation.Cause.RETRY_THROWS;
+          case THROWS, FAILS -> Violation.Cause.RETRY_THROWS;
           case SKIPS_SEND -> Violation.Cause.MARKED_EARLY;
           case OTHER_OUTCOME, OTHER_WRITE -> Violation.Cause.OTHER_OUTCOME;
         };

@@ -182,6 +182,9 @@ public record Effect(
     /**
      * That receiver does not name the key, but other code may honor it or a repeat may be harmless.
      */
-    UNCONFIRMED_KEY
+    UNCONFIRMED_KEY,
+    /** It removes a file or object that an earlier call of a retry may need. */
+    @Internal
+    REMOVED_INPUT
   }
 }

@@ -187,6 +187,11 @@ record CallItems(MainFindings findings, Objections objections) {
           UnconfirmedKey.reason(effect),
           UnconfirmedKey.STEP,
           showing(SettingsEntry.keySnippetOf(effect)));
+    } else if (effect.basis() == Effect.Basis.REMOVED_INPUT) {
+      return Items.EFFECTS.notChecked(
+          site,
+          "A retry may fail, since it needs what '%s' has removed.".formatted(effect.call()),
+          "Remove it after the commit, or let a retry go on if it is missing.");
     }
     String reason =
         effect.evidence().stream()

@@ -41,6 +41,13 @@ public final class CauseTexts {
           write,
           check + "changes the store in another way than the first run.",
           "Store the event's id with the write, and skip the lookup and the write for a known id.");
+    } else if (retry.kind() == Divergence.Kind.FAILS) {
+      return Grounds.open(
+          Grounds.GapKind.DIVERGENT_RETRY,
+          Grounds.Doubt.LOSS,
+          write,
+          check + "throws, and the record ends in the error handler.",
+          "Return normally if the record has been applied already.");
     }
     return Grounds.open(
         Grounds.GapKind.DIVERGENT_RETRY,

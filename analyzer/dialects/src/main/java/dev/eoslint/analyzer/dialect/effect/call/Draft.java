@@ -245,6 +245,10 @@ public final class Draft {
     ONLY_ONCE,
     /** It takes away what its first argument names, and fails if that is missing. */
     MOVES,
+    /** It fails if its file or object is missing. */
+    NEEDS,
+    /** It takes a file or object away. */
+    REMOVES,
     /** It returns what it removes. */
     TAKES,
     /** It is an update that creates what it does not find. */

@@ -60,7 +60,8 @@ public record StoreAccess(
   }
 
   /** Reports the effect of the call, and records it as a write unless it only reads. */
-  public void happens(WriteDescription write) {
+  public void happens(WriteDescription described) {
+    WriteDescription write = RemovedInputs.applyTo(described, draft, store(), invocation);
     outcome.report(kind(), write);
     noteKeyPattern();
     if (write.rewritten().isPresent()) {

@@ -123,6 +123,9 @@ public record RowStep(Kind kind, List<Operand> operands, String text) {
     TELLS(Subject.EFFECT),
     TAKES(Subject.EFFECT),
     MOVES(Subject.EFFECT),
+    NEEDS(Subject.EFFECT),
+    REMOVES(Subject.EFFECT),
+    MAKES(Subject.EFFECT),
     LATER(Subject.EFFECT),
     ASKS(Subject.EFFECT, /* acts= */ true),
 

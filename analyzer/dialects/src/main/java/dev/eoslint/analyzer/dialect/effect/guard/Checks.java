@@ -122,6 +122,11 @@ public final class Checks {
         .findFirst();
   }
 
+  /** Returns whether a call depends on the answer of a check that may have asked {@code store}. */
+  public static boolean followsCheckOf(Store store, Invocation call) {
+    return guardsOf(call).stream().anyMatch(guard -> guard.check().store().mayBe(store));
+  }
+
   /** Returns the guards of a call: those of its path, and the filters that its data passed. */
   static List<Guard> guardsOf(Invocation invocation) {
     State state = invocation.state();

@@ -149,7 +149,10 @@ final class ClientWiring {
   }
 
   private static boolean isRegistration(TypedExpression call) {
-    return call.expression().methodName().filter(LibraryName.INTERCEPTOR_REGISTRATION::matches).isPresent()
+    return call.expression()
+            .methodName()
+            .filter(LibraryName.INTERCEPTOR_REGISTRATION::matches)
+            .isPresent()
         || registersInList(call);
   }
 
