@@ -31,7 +31,7 @@ final class RetryStory {
             .orElse("the write");
     String reaction =
         switch (divergence.kind()) {
-          case THROWS -> "the processing throws";
+          case THROWS, FAILS -> "the processing throws";
           case SKIPS_SEND -> "the record is skipped as a duplicate";
           case OTHER_OUTCOME, OTHER_WRITE -> "another outcome is sent";
         };
