@@ -2,6 +2,8 @@ package dev.eoslint.analyzer.dialect.effect.persistence;
 
 import dev.eoslint.analyzer.checker.program.Placeholders;
 import dev.eoslint.analyzer.checker.program.Selection;
+import dev.eoslint.analyzer.checker.program.Selection.Criterion;
+import dev.eoslint.analyzer.checker.program.Selection.Operator;
 import dev.eoslint.analyzer.checker.program.WriteDetails;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
 import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
@@ -53,6 +55,7 @@ import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -279,10 +282,24 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
 
   private WriteDetails details(State state) {
     return StoredConstants.setting(
-            onlyText(state)
-                .map(text -> UpdatedValues.of(text, constants(state)))
-                .orElseGet(Map::of))
+            onlyText(state).map(text -> changedValues(text, state)).orElseGet(Map::of))
         .binding(placeholders(state));
+  }
+
+  /** Returns what an update sets, less the constants that its condition already demands. */
+  private Map<String, Optional<String>> changedValues(String sql, State state) {
+    Map<String, Optional<String>> values =
+        new LinkedHashMap<>(UpdatedValues.of(sql, constants(state)));
+    List<Criterion> demanded =
+        values.isEmpty() ? List.of() : WhereClause.criteriaOf(sql, constants(state));
+    values
+        .entrySet()
+        .removeIf(
+            set ->
+                set.getValue().isPresent()
+                    && demanded.contains(
+                        Criterion.against(set.getKey(), Operator.IN, List.of(set.getValue()))));
+    return values;
   }
 
   /**
