@@ -136,7 +136,9 @@ final class HarmPatterns {
                                     || history.first(
                                             redelivery, size, History.is(Kind.DONE, record, step))
                                         >= 0));
-    if (claim.isEmpty()) {
+    int found = history.first(redelivery, size, History.is(Kind.FOUND));
+    // If an earlier lookup has found something, the further work may be due to that.
+    if (claim.isEmpty() || (found >= 0 && !claim.get().equals(history.at(found).step()))) {
       return List.of();
     }
     Blame blame = new Blame(Cause.INVERTED_CHECK, claim.get().site(), claim.get().site());
