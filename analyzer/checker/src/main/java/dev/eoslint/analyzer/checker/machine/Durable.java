@@ -27,14 +27,14 @@ public record Durable(List<Integer> committed, List<Integer> stored, Map<Key, Ro
    * What the processing of a record has done to its row.
    *
    * @param fields the parts of the record that it holds
-   * @param affixed whether a constant text is joined to one of them
+   * @param affixes the constant texts that are joined to them
    * @param write the call that did it
    * @param insertions the rows that it stands for; empty if the code has only changed one
    */
   public record Row(
       Step.Change change,
       long fields,
-      boolean affixed,
+      Set<String> affixes,
       Map<String, Val> columns,
       Site write,
       Set<Insertion> insertions) {}

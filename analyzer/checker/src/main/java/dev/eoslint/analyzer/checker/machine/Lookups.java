@@ -361,15 +361,13 @@ final class Lookups {
         && machine.program.container().filter(it -> it.failure().retriesCopies()).isPresent();
   }
 
-  /**
-   * Only single parts of the record are certain to differ: two, or one with and without a prefix.
-   */
+  /** Only single parts of the record are certain to differ: two, or one with different prefixes. */
   static boolean matches(Data key, Row row) {
     return Long.bitCount(key.fields()) != 1
         || Long.bitCount(row.fields()) != 1
         || ((key.fields() | row.fields()) & Data.WHOLE) != 0
         || (key.fields() == row.fields()
-            && (key.is(Data.AFFIXED) == row.affixed() || hasColumnLike(key, row)));
+            && (Affixes.mayAgree(Affixes.of(key), row.affixes()) || hasColumnLike(key, row)));
   }
 
   /** An entity can hold an id both as it is and inside a longer text. */
@@ -379,7 +377,7 @@ final class Lookups {
             value ->
                 value instanceof Data column
                     && column.fields() == key.fields()
-                    && column.is(Data.AFFIXED) == key.is(Data.AFFIXED));
+                    && Affixes.mayAgree(Affixes.of(key), Affixes.of(column)));
   }
 
   @Nullable Row read(Durable.Key key, Durable state) {

@@ -56,7 +56,7 @@ final class Operators {
       return result.with(Data.NUMBERED);
     }
     return result.records() != 0 && (isText(left) || isText(right))
-        ? result.with(Data.AFFIXED)
+        ? Affixes.joined(result, left, right)
         : result;
   }
 

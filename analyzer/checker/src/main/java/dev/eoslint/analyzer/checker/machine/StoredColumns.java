@@ -94,7 +94,7 @@ public final class StoredColumns {
       Map<String, Val> all =
           new HashMap<>(before == null || replacesAll ? Map.of() : before.columns());
       all.putAll(set);
-      return state.writing(key, new Row(Step.Change.UPDATE, 0, false, all, site, Set.of()));
+      return state.writing(key, new Row(Step.Change.UPDATE, 0, Set.of(), all, site, Set.of()));
     };
   }
 

@@ -364,11 +364,15 @@ final class Stores {
         before != null && before.change() != Change.DELETE && write.change() == Change.UPDATE
             ? before.change()
             : write.change();
+    Set<String> affixes = new HashSet<>(Affixes.of(operands));
+    if (before != null) {
+      affixes.addAll(before.affixes());
+    }
     Row row =
         new Row(
             change,
             operands.fields() | (before == null ? 0 : before.fields()),
-            operands.is(Data.AFFIXED) || (before != null && before.affixed()),
+            affixes,
             columns,
             step.site(),
             insertions);

@@ -20,6 +20,9 @@ public interface Ingredient {
   /** The operands of a calculation, whose result no longer shows what they were. */
   record Calculated(Ingredient operands) implements Ingredient {}
 
+  /** The constant texts that are joined to data of a record, in their order. */
+  record Affix(String texts) implements Ingredient {}
+
   /** An object of this class. */
   record Type(String name) implements Ingredient {}
 

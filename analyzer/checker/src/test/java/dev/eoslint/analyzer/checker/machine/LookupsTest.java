@@ -30,6 +30,25 @@ class LookupsTest {
   }
 
   @Test
+  void furtherPrefixMakesAnotherKey() {
+    Data paid = joined("pay-", ID);
+
+    assertThat(Lookups.matches(paid, rowOf(joined("done-", paid)))).isFalse();
+    assertThat(Lookups.matches(joined("done-pay-", ID), rowOf(joined("done-", paid)))).isTrue();
+  }
+
+  @Test
+  void textOfAStatementIsNoPrefix() {
+    Data query = joined("SELECT 1 FROM inbox WHERE id = ", ID);
+
+    assertThat(Lookups.matches(query, rowOf(joined("INSERT INTO inbox SELECT ", ID)))).isTrue();
+  }
+
+  private static Data joined(String prefix, Data rest) {
+    return Operators.symbolic("+", new Val.Literal(prefix), rest);
+  }
+
+  @Test
   void rowOfAWholeRecordOrOfSeveralPartsMayHoldAnyKey() {
     assertThat(Lookups.matches(ID, rowOf(RECORD))).isTrue();
     assertThat(Lookups.matches(ID, rowOf(ID.and(CUSTOMER)))).isTrue();
@@ -39,7 +58,7 @@ class LookupsTest {
     return new Durable.Row(
         Step.Change.PUT,
         written.fields(),
-        written.is(Data.AFFIXED),
+        Affixes.of(written),
         Map.of(),
         new Site("Inbox.java", 1, 1, 1, 1),
         Set.of());
