@@ -130,6 +130,9 @@ final class Operators {
         && a.records() != 0) {
       // Records have distinct ids, and the versions of later ones are higher.
       return ordered(operator, Integer.compare(a.records(), b.records()));
+    } else if (operator.equals("==")
+        && (holdsOtherPart(left, right) || holdsOtherPart(right, left))) {
+      return Val.FALSE;
     } else if (left instanceof Data flag && (right.equals(Val.TRUE) || right.equals(Val.FALSE))) {
       return right.equals(Val.TRUE) ? flag : flag.not();
     } else if (left instanceof Data || right instanceof Data) {
@@ -156,6 +159,26 @@ final class Operators {
   private static boolean isLimit(Val size, Val limit) {
     return is(size, Origin.SIZE)
         && (limit instanceof Data || (is(limit, Origin.CONSTANT) && Operands.number(limit, 0) > 1));
+  }
+
+  /**
+   * Returns whether a column was filled from another part of the record than it is compared with.
+   * Two parts are taken to differ, as in a lookup or in the condition of a write.
+   */
+  private static boolean holdsOtherPart(Val column, Val compared) {
+    return column instanceof Data stored
+        && compared instanceof Data part
+        && stored.is(Data.FILLED)
+        && stored.records() == part.records()
+        && isOnePart(stored)
+        && isOnePart(part)
+        && stored.fields() != part.fields();
+  }
+
+  private static boolean isOnePart(Data value) {
+    return Long.bitCount(value.fields()) == 1
+        && value.fields() != Data.WHOLE
+        && !value.is(Data.ANSWER | Data.STALE | Data.OPAQUE);
   }
 
   private static boolean isSuccess(Val status, Val expected) {
