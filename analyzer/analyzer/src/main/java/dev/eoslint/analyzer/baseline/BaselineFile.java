@@ -55,6 +55,8 @@ public final class BaselineFile {
   private static final String EXTENT = "accepts";
 
   private static final String CALLERS = "callers";
+  private static final String CHECKS = "checks";
+  private static final String VALUE = "value";
 
   private static final Pattern MERGE_MARKER = Pattern.compile("<{7}|={7}|>{7}|\\|{7}");
   private static final Pattern VERSION_NUMBER = Pattern.compile("[1-9]\\d{0,8}");
@@ -169,7 +171,7 @@ public final class BaselineFile {
   }
 
   private String field(Extent extent) {
-    return ", %s: {\"severity\": %s%s%s%s%s}"
+    return ", %s: {\"severity\": %s%s%s%s%s%s}"
         .formatted(
             quoted(EXTENT),
             quoted(extent.severity().word()),
@@ -180,7 +182,17 @@ public final class BaselineFile {
             extent.safeCalls().isEmpty() ? "" : ", \"safeCalls\": " + extent.safeCalls().getAsInt(),
             extent.callers().isEmpty()
                 ? ""
-                : ", " + quoted(CALLERS) + ": " + array(extent.callers()));
+                : ", " + quoted(CALLERS) + ": " + array(extent.callers()),
+            extent.review().map(BaselineFile::reviewFields).orElse(""));
+  }
+
+  private static String reviewFields(Review review) {
+    return ", %s: %s, %s: %s"
+        .formatted(
+            quoted(CHECKS),
+            quoted(String.join(" ", review.checks())),
+            quoted(VALUE),
+            quoted(review.value()));
   }
 
   private String array(List<CallerKey> callers) {
@@ -333,7 +345,20 @@ public final class BaselineFile {
         fields.containsKey("safeCalls")
             ? OptionalInt.of(count(fields.getOrDefault("safeCalls", ""), line))
             : OptionalInt.empty(),
-        callers(accepted.callers(), line));
+        callers(accepted.callers(), line),
+        review(fields, line));
+  }
+
+  private Optional<Review> review(Map<String, String> fields, int line) throws BaselineException {
+    String checks = fields.getOrDefault(CHECKS, "");
+    String value = fields.getOrDefault(VALUE, "");
+    if (checks.isBlank() != value.isBlank()) {
+      throw error(
+          line, "A baseline entry must have both checks and a value, or neither." + RESTORE);
+    }
+    return checks.isBlank()
+        ? Optional.empty()
+        : Optional.of(new Review(List.of(checks.split(" ")), value));
   }
 
   private List<CallerKey> callers(List<String> texts, int line) throws BaselineException {

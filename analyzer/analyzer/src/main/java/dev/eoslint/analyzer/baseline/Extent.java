@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.baseline;
 
 import dev.eoslint.analyzer.rule.Severity;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
@@ -14,13 +15,15 @@ import java.util.OptionalInt;
  * @param safeCalls how many calls of that kind the same processing makes that are safe to repeat;
  *     empty if the finding is not at an effect, or the entry does not say
  * @param callers the transactional pipelines that make the call; empty if the entry does not say
+ * @param review empty unless the finding is a place that was not checked, and the entry says
  */
 public record Extent(
     Severity severity,
     Severity strict,
     String kind,
     OptionalInt safeCalls,
-    List<CallerKey> callers) {
+    List<CallerKey> callers,
+    Optional<Review> review) {
 
   /** The kind of a transactional listener that sends nothing. */
   public static final String SINK = "sink";
@@ -31,6 +34,24 @@ public record Extent(
   /** Sorts the callers. */
   public Extent {
     callers = callers.stream().sorted().toList();
+  }
+
+  /** Creates an extent without a review. */
+  public Extent(
+      Severity severity,
+      Severity strict,
+      String kind,
+      OptionalInt safeCalls,
+      List<CallerKey> callers) {
+    this(severity, strict, kind, safeCalls, callers, Optional.empty());
+  }
+
+  Extent withCallers(List<CallerKey> others) {
+    return new Extent(severity, strict, kind, safeCalls, others, review);
+  }
+
+  Extent withReview(Optional<Review> other) {
+    return new Extent(severity, strict, kind, safeCalls, callers, other);
   }
 
   boolean isAtLeast(Extent other) {

@@ -40,6 +40,11 @@ public record FindingKey(
     return new FindingKey(file, rule, symbol, checksum, other);
   }
 
+  /** Returns the rule, the file and the symbol, which an edit leaves unchanged. */
+  public List<String> place() {
+    return List.of(rule, file, symbol);
+  }
+
   /** Returns the pipelines for which the call is accepted; none if it is accepted for all. */
   public List<CallerKey> callers() {
     return extent.map(Extent::callers).orElse(List.of());
@@ -47,9 +52,37 @@ public record FindingKey(
 
   /** Returns this key with other callers. */
   public FindingKey withCallers(List<CallerKey> callers) {
-    return withExtent(
-        extent.map(
-            old -> new Extent(old.severity(), old.strict(), old.kind(), old.safeCalls(), callers)));
+    return withExtent(extent.map(old -> old.withCallers(callers)));
+  }
+
+  /** Returns the undecided main checks; none for other findings, or if the entry does not say. */
+  public List<String> checks() {
+    return review().map(Review::checks).orElse(List.of());
+  }
+
+  /** Returns this key with the checks of {@code other} added. */
+  public FindingKey withChecksOf(FindingKey other) {
+    Optional<Review> both = review().map(own -> other.review().map(own::withChecksOf).orElse(own));
+    return withExtent(extent.map(old -> old.withReview(both)));
+  }
+
+  /**
+   * Returns false for a place that was not checked and has another check or value than it had
+   * {@code earlier}. An entry without a review only shows whether its code has changed.
+   */
+  boolean isWithinReviewOf(FindingKey earlier) {
+    return review()
+        .map(
+            own ->
+                earlier
+                    .review()
+                    .map(old -> old.covers(own))
+                    .orElseGet(() -> checksum.equals(earlier.checksum)))
+        .orElse(true);
+  }
+
+  private Optional<Review> review() {
+    return extent.flatMap(Extent::review);
   }
 
   /** Returns whether the finding is known to be more severe than it was {@code earlier}. */

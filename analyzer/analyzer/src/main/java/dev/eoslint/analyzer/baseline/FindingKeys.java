@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -45,9 +46,17 @@ public final class FindingKeys {
 
   private FindingKeys() {}
 
-  /** Returns the key of each finding, in the order of the findings. */
+  /**
+   * Returns the key of each finding, in the order of the findings.
+   *
+   * @param checks gives the undecided main checks of a place that was not checked, and none for
+   *     other findings
+   */
   public static Map<Finding, FindingKey> of(
-      List<Finding> findings, SourceTree sources, Function<Finding, Extent> extents) {
+      List<Finding> findings,
+      SourceTree sources,
+      Function<Finding, Extent> extents,
+      Function<Finding, List<String>> checks) {
     return DeepStack.call(
         () -> {
           Map<Finding, FindingKey> keys = new LinkedHashMap<>();
@@ -58,6 +67,10 @@ public final class FindingKeys {
                     .file(site.file())
                     .map(file -> sources.derived(file, ANCHORS).apply(site))
                     .orElse(new Anchor("", ""));
+            Optional<Review> review =
+                Optional.of(checks.apply(finding))
+                    .filter(names -> !names.isEmpty())
+                    .map(names -> new Review(names, anchor.value().get()));
             keys.put(
                 finding,
                 new FindingKey(
@@ -65,7 +78,7 @@ public final class FindingKeys {
                     finding.rule(),
                     anchor.symbol(),
                     checksumOf(anchor.code()),
-                    Optional.of(extents.apply(finding))));
+                    Optional.of(extents.apply(finding).withReview(review))));
           }
           return Collections.unmodifiableMap(keys);
         });
@@ -94,13 +107,35 @@ public final class FindingKeys {
         entries.stream()
             .filter(entry -> entry.site().contains(site))
             .findFirst()
-            .map(FindingKeys::anchorOf)
-            .orElseGet(() -> new Anchor("", text.line(site.startLine())));
+            .map(entry -> anchorOf(entry, site, text))
+            .orElseGet(() -> anchorOfLine(site.startLine(), text));
   }
 
-  private static Anchor anchorOf(ConfigEntry entry) {
+  private static Anchor anchorOfLine(int line, SourceText text) {
+    return new Anchor("", text.line(line), () -> valueOf(text.line(line), line, text));
+  }
+
+  private static Anchor anchorOf(ConfigEntry entry, Site site, SourceText text) {
     String key = LIST_INDEX.matcher(entry.key()).replaceAll("");
-    return new Anchor(PLAIN_KEY.matcher(key).matches() ? key : "", key + "=" + entry.value());
+    String symbol = PLAIN_KEY.matcher(key).matches() ? key : "";
+    String code = key + "=" + entry.value();
+    int line = site.startLine();
+    if (line > entry.valueSite().startLine()) {
+      // The entry embeds a file or a script, whose other settings may change.
+      return new Anchor(symbol, code, anchorOfLine(line, text).value());
+    }
+    return entry.site().endLine() > line
+        ? new Anchor(symbol, code)
+        : new Anchor(symbol, code, () -> valueOf(code, line, text));
+  }
+
+  /**
+   * Returns the checksum of a setting, followed by that of its other lines. One checksum of both
+   * would reveal more about the setting's line than the key already does.
+   */
+  private static String valueOf(String code, int line, SourceText text) {
+    String rest = new ValueLines(text.withoutComments()).around(line);
+    return checksumOf(code) + (rest.isBlank() ? "" : checksumOf(rest));
   }
 
   private static Optional<String> symbolIn(List<TypeDeclaration> types, Site site) {
@@ -143,5 +178,10 @@ public final class FindingKeys {
     return HexFormat.of().toHexDigits((short) crc.getValue());
   }
 
-  private record Anchor(String symbol, String code) {}
+  /** What identifies a place. Its {@code value} is only computed for a {@link Review}. */
+  private record Anchor(String symbol, String code, Supplier<String> value) {
+    Anchor(String symbol, String code) {
+      this(symbol, code, () -> checksumOf(code));
+    }
+  }
 }

@@ -54,7 +54,7 @@ public final class Matching<T> {
     Map<FindingKey, Boolean> settled = new HashMap<>();
     pairBy(
         (old, key) -> key.mayBeEditOf(old) && !settled.computeIfAbsent(old, current::haveSettled),
-        key -> List.of(key.rule(), key.file(), key.symbol()));
+        FindingKey::place);
     // While the old file exists, the same mistake in another file is a new one.
     BiPredicate<FindingKey, FindingKey> fileIsGone =
         (old, key) -> old.isFileGone(current.sources().root());
@@ -77,7 +77,8 @@ public final class Matching<T> {
 
   /** Of an info and a warning that look alike, neither may take the counterpart of the other. */
   private void pairBy(
-      BiPredicate<FindingKey, FindingKey> fit, Function<FindingKey, List<String>> traits) {
+      BiPredicate<FindingKey, FindingKey> test, Function<FindingKey, List<String>> traits) {
+    BiPredicate<FindingKey, FindingKey> fit = test.and((old, key) -> key.isWithinReviewOf(old));
     pairInOrder(fit.and(FindingKey::isAsSevereAs), traits);
     pairInOrder(fit.and((old, key) -> !key.isWorseThan(old)), traits);
     pairInOrder(fit, traits);

@@ -22,7 +22,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** A run's findings, matched with the entries of the baseline. */
 final class BaselineMatch {
@@ -180,7 +179,10 @@ final class BaselineMatch {
 
   /** Returns a note in {@code file} for each entry whose mistake is gone. */
   List<Notice> staleEntries(String file, Predicate<Finding> open) {
-    return staleNotes(file, staleLines(open).stream().filter(line -> !isOfUnchecked(line)));
+    return staleLines(open).stream()
+        .filter(line -> !isOfUnchecked(line))
+        .map(line -> staleNote(file, line))
+        .toList();
   }
 
   /**
@@ -188,23 +190,35 @@ final class BaselineMatch {
    * release that follows more code settles such a place without any edit.
    */
   List<Notice> settledEntries(String file, Predicate<Finding> open) {
-    return staleNotes(file, staleLines(open).stream().filter(this::isOfUnchecked));
+    Set<List<String>> reopened =
+        findings.keySet().stream()
+            .filter(each -> open.test(each) && !accepts(each))
+            .map(each -> key(each).place())
+            .collect(Collectors.toSet());
+    return staleLines(open).stream()
+        .filter(this::isOfUnchecked)
+        .map(
+            line ->
+                reopened.contains(entry(line).place())
+                    ? note(
+                        file,
+                        line,
+                        "This entry no longer accepts %s in '%s': its check, value or call has changed."
+                            .formatted(entry(line).rule(), entry(line).file()))
+                    : staleNote(file, line))
+        .toList();
   }
 
   private boolean isOfUnchecked(int line) {
     return entry(line).rule().equals(MainCheckAccount.RULE);
   }
 
-  private List<Notice> staleNotes(String file, Stream<Integer> lines) {
-    return lines
-        .map(
-            line ->
-                note(
-                    file,
-                    line,
-                    "Stale baseline entry: this %s finding in '%s' is gone."
-                        .formatted(entry(line).rule(), entry(line).file())))
-        .toList();
+  private Notice staleNote(String file, int line) {
+    return note(
+        file,
+        line,
+        "Stale baseline entry: this %s finding in '%s' is gone."
+            .formatted(entry(line).rule(), entry(line).file()));
   }
 
   /**
@@ -249,7 +263,7 @@ final class BaselineMatch {
                   remaining.put(
                       line,
                       scope.isComplete()
-                          ? entryFor(finding)
+                          ? updated(entry(line), finding)
                           : key(finding).withExtent(entry(line).extent()));
                 } else if (toAdd.test(finding)) {
                   remaining.remove(line);
@@ -269,6 +283,11 @@ final class BaselineMatch {
         .filter(each -> merged.containsKey(each) || (toAdd.test(each) && !accepts(each)))
         .map(this::entryFor)
         .toList();
+  }
+
+  /** Returns the finding's new entry. It keeps the checks that this run may have left out. */
+  private FindingKey updated(FindingKey old, Finding finding) {
+    return scope.covers(old) ? entryFor(finding) : entryFor(finding).withChecksOf(old);
   }
 
   private FindingKey entryFor(Finding finding) {
@@ -298,7 +317,7 @@ final class BaselineMatch {
     Map<Integer, String> successors = new TreeMap<>();
     for (int line : idleLines) {
       String rule = rules.get(codeOf(entry(line)));
-      if (rule != null) {
+      if (rule != null && !rule.equals(entry(line).rule())) {
         successors.put(line, rule);
       }
     }

@@ -46,11 +46,7 @@ record EarlierBaseline(List<FindingKey> entries, List<FindingKey> stale) {
     Pairs.remove(before, added, (old, line) -> old.equals(line.getValue()));
     // A prune rewrites a stale entry whose mistake has returned, which is no decision to accept it.
     before.retainAll(stale);
-    Pairs.remove(before, added, (old, line) -> placeOf(old).equals(placeOf(line.getValue())));
+    Pairs.remove(before, added, (old, line) -> old.place().equals(line.getValue().place()));
     return added.stream().map(Map.Entry::getKey).collect(Collectors.toUnmodifiableSet());
-  }
-
-  private static List<String> placeOf(FindingKey entry) {
-    return List.of(entry.rule(), entry.file(), entry.symbol());
   }
 }

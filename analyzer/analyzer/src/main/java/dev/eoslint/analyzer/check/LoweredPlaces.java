@@ -3,11 +3,11 @@ package dev.eoslint.analyzer.check;
 import dev.eoslint.analyzer.baseline.FindingKey;
 import dev.eoslint.analyzer.baseline.Matching;
 import dev.eoslint.analyzer.lint.account.MainCheck;
-import dev.eoslint.analyzer.lint.account.MainCheckAccount;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -33,10 +33,11 @@ final class LoweredPlaces {
                     line -> Optional.ofNullable(entries.get(line)).orElseThrow().isWorseThan(key))
                 .ifPresent(line -> lowered.put(finding.site(), line)));
     Map<Finding, Integer> lines = new LinkedHashMap<>();
-    for (Finding finding : findings.keySet()) {
+    for (Map.Entry<Finding, FindingKey> each : findings.entrySet()) {
+      Finding finding = each.getKey();
       Integer line = lowered.get(finding.site());
       if (line != null
-          && finding.rule().equals(MainCheckAccount.RULE)
+          && each.getValue().checks().equals(List.of(MainCheck.EFFECTS.word()))
           && matching.counterpartOf(finding).isEmpty()) {
         lines.put(finding, line);
       }

@@ -7,9 +7,13 @@ import dev.eoslint.analyzer.baseline.FindingKeys;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.Mistakes;
 import dev.eoslint.analyzer.lint.SuppressedFinding;
+import dev.eoslint.analyzer.lint.account.CheckedItem;
+import dev.eoslint.analyzer.lint.account.MainCheckAccount;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Computes the keys of the findings of a run. */
 final class RunKeys {
@@ -26,6 +30,12 @@ final class RunKeys {
 
   static Map<Finding, FindingKey> keysOf(List<Finding> findings, LintResult result) {
     Mistakes mistakes = result.mistakes();
+    Map<Site, List<String>> undecided =
+        result.coverage().mainChecks().unchecked().stream()
+            .collect(
+                Collectors.groupingBy(
+                    CheckedItem::site,
+                    Collectors.mapping(item -> item.check().word(), Collectors.toList())));
     return FindingKeys.of(
         findings,
         result.sources(),
@@ -35,6 +45,10 @@ final class RunKeys {
                 mistakes.strictSeverityOf(each),
                 mistakes.kindOf(each),
                 mistakes.safeCallsBeside(each),
-                List.of()));
+                List.of()),
+        each ->
+            each.rule().equals(MainCheckAccount.RULE)
+                ? undecided.getOrDefault(each.site(), List.of())
+                : List.of());
   }
 }
