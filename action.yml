@@ -13,6 +13,8 @@ inputs:
     description: error, warning, info or never. Defaults to the settings file, or else warning.
   fail-on-stale-baseline:
     description: true to fail if the baseline needs pruning. Otherwise the settings file decides.
+  fail-on-unchecked:
+    description: true to report an error wherever a main check could not decide. Otherwise the settings file decides.
   min-severity:
     description: info, warning or error. Lower findings are not looked for. Defaults to the settings file, or else info.
   strict:
@@ -42,6 +44,7 @@ runs:
         INPUT_CLASSPATH: ${{ inputs.classpath }}
         INPUT_FAIL_ON: ${{ inputs.fail-on }}
         INPUT_FAIL_ON_STALE_BASELINE: ${{ inputs.fail-on-stale-baseline }}
+        INPUT_FAIL_ON_UNCHECKED: ${{ inputs.fail-on-unchecked }}
         INPUT_MIN_SEVERITY: ${{ inputs.min-severity }}
         INPUT_STRICT: ${{ inputs.strict }}
         INPUT_SARIF_FILE: ${{ inputs.sarif-file }}

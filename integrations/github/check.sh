@@ -25,6 +25,7 @@ arguments=(--require-compiled --format=text "--format=github=$annotations" "--fo
 [[ -z ${INPUT_SARIF_FILE:-} ]] || arguments+=("--format=sarif=$INPUT_SARIF_FILE")
 add_flag strict "${INPUT_STRICT:-false}"
 add_flag fail-on-stale-baseline "${INPUT_FAIL_ON_STALE_BASELINE:-false}"
+add_flag fail-on-unchecked "${INPUT_FAIL_ON_UNCHECKED:-false}"
 while read -r argument; do
   [[ -z $argument ]] || arguments+=("$argument")
 done <<<"${INPUT_ARGUMENTS:-}"
