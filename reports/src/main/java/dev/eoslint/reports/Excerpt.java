@@ -17,8 +17,8 @@ import java.util.stream.Stream;
  *
  * <p>In code, comments are left out, and literals are shown without their {@link LiteralSecrets}.
  * In other files everything is data, which is masked unless the finding quotes it or it belongs to
- * one of the {@link PublicSettings}, and the lines around the finding are left out. Masking keeps
- * every column in place.
+ * one of the {@link PublicSettings}, and the lines around the finding are left out. The {@link
+ * MainSettingWords} are shown in both. Masking keeps every column in place.
  *
  * @param firstLine the 1-based number of the first line
  * @param lines the masked lines, without line ends
@@ -32,6 +32,9 @@ record Excerpt(int firstLine, List<String> lines) {
       Pattern.compile("[\\s-]*+" + LEADING_KEY + "[\\s\"']*+");
   private static final Pattern SYNTAX =
       Pattern.compile("eoslint|ignore[a-z-]*+\\[[a-z-]*+]?|#|[-{}\\[\\]\\\\]");
+
+  /** How many characters before a literal are searched for its key. */
+  private static final int LEAD = 200;
 
   /** Takes the comments and literals of the whole text, which its findings share. */
   static Excerpt of(SourceText text, List<FreeText> freeText, Finding finding) {
@@ -104,6 +107,11 @@ record Excerpt(int firstLine, List<String> lines) {
       secrets.in(literal, value).stream()
           .map(index -> start + index)
           .forEach(index -> shown.mask(index, index + 1, '*'));
+      int from = Math.max(start - LEAD, 0);
+      MainSettingWords.in(source.substring(from, end)).stream()
+          .map(index -> from + index)
+          .filter(index -> index >= start)
+          .forEach(shown::reveal);
     }
   }
 
@@ -115,11 +123,18 @@ record Excerpt(int firstLine, List<String> lines) {
     int comment = line.indexOf(" #", end);
     Window shown = new Window(line, 0, comment < 0 ? line.length() : comment);
 
+    boolean isOfAutoCommit = quoted.stream().anyMatch(MainSettingWords::isAutoCommit);
     Matcher token = TOKEN.matcher(line);
+    int previous = -1;
     while (token.find()) {
       boolean isPublic =
           token.start() == key
               || isSyntax(token)
+              // The reported variable may have any name, and feed auto-commit.
+              || (isOfAutoCommit
+                  && key >= 0
+                  && previous == key
+                  && MainSettingWords.isBoolean(token.group()))
               || (token.start() >= start
                   && token.start() < end
                   && (quoted.contains(token.group())
@@ -127,8 +142,15 @@ record Excerpt(int firstLine, List<String> lines) {
       if (!isPublic) {
         shown.mask(token.start(), token.end(), '*');
       }
+      previous = token.start();
     }
-    return new Excerpt(site.startLine(), List.of(shown.text()));
+    MainSettingWords.in(line).stream().forEach(shown::reveal);
+    String next = site.startLine() < text.lineCount() ? text.line(site.startLine() + 1) : "";
+    return new Excerpt(
+        site.startLine(),
+        MainSettingWords.hasValueIn(line, next)
+            ? List.of(shown.text(), next)
+            : List.of(shown.text()));
   }
 
   private static boolean isSyntax(MatchResult token) {
@@ -149,10 +171,12 @@ record Excerpt(int firstLine, List<String> lines) {
 
   /** The part of a text that is shown. Offsets are those of the whole text. */
   private static final class Window {
+    private final String text;
     private final int from;
     private final char[] shown;
 
     Window(String text, int from, int to) {
+      this.text = text;
       this.from = from;
       this.shown = text.substring(from, to).toCharArray();
     }
@@ -165,6 +189,12 @@ record Excerpt(int firstLine, List<String> lines) {
         if (shown[index] != '\n' && shown[index] != '\r') {
           shown[index] = mask;
         }
+      }
+    }
+
+    void reveal(int index) {
+      if (index >= from && index - from < shown.length) {
+        shown[index - from] = text.charAt(index);
       }
     }
 

@@ -120,8 +120,10 @@ final class SensitiveLines {
     String line = printable(lines.get(index));
     if (secret.get(index)) {
       boolean opens = index == 0 || !secret.get(index - 1);
+      BitSet main = MainSettingWords.in(line);
       return WORD.matcher(line)
-          .replaceAll(word -> isPublic(line, word) || (opens && isKey(line, word)) ? "$0" : "***");
+          .replaceAll(
+              word -> isPublic(line, word, main) || (opens && isKey(line, word)) ? "$0" : "***");
     }
     return REFERENCE.matcher(line).replaceAll(it -> hasSecretDefault(it) ? "\\${$1:***" : "$0");
   }
@@ -137,8 +139,9 @@ final class SensitiveLines {
     return key.lookingAt() && key.start(1) == word.start();
   }
 
-  private static boolean isPublic(String line, MatchResult word) {
-    return PublicSettings.isKey(word.group())
+  private static boolean isPublic(String line, MatchResult word, BitSet mainSettings) {
+    return mainSettings.nextClearBit(word.start()) >= word.end()
+        || PublicSettings.isKey(word.group())
         || PublicSettings.isValue(line, word.start(), word.end());
   }
 

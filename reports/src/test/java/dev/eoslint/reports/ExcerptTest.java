@@ -161,6 +161,43 @@ final class ExcerptTest {
         .isEqualTo("acks: " + "*".repeat(100_000));
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SPRING_KAFKA_CONSUMER_ISOLATION_LEVEL = \"read_uncommitted\"",
+        "ENABLE_AUTO_COMMIT = \"true\"",
+        "LEVEL=${ISOLATION_LEVEL:-READ_UNCOMMITTED}",
+        "- name: KAFKA_ENABLE_AUTO_COMMIT\n  value: \"true\""
+      })
+  void showsMainSettingsInAnyFile(String entry) {
+    assertThat(shown("main.tf", entry + "\nvalue: hunter2", entry.substring(0, 1)))
+        .containsPattern("(?s)(ISOLATION_LEVEL|AUTO_COMMIT).*(?i:read_uncommitted|true)")
+        .doesNotContain("hunter2");
+  }
+
+  @Test
+  void masksAllElseAroundAMainSetting() {
+    String line = "run -Disolation.level=read_uncommitted debug=true password=read_committed";
+
+    assertThat(shown("run.sh", line, "run"))
+        .isEqualTo("*** -Disolation.level=read_uncommitted *****=**** ********=**************");
+    assertThat(shown("a.tf", "ISOLATION_LEVEL = \"hunter2\"\nvalue = \"hunter2\"", "ISO"))
+        .isEqualTo("ISOLATION_LEVEL = \"*******\"");
+    assertThat(shown("a.tf", "A = \"x9read_committed k3y9_isolation_level\"", "A"))
+        .doesNotContain("read", "isolation");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "String level = \"read_uncommitted\";",
+        "env.getOrDefault(\"KAFKA_ISOLATION_LEVEL\", \"read_uncommitted\");",
+        "set(props, \"ENABLE_AUTO_COMMIT\", \"true\");"
+      })
+  void showsMainSettingsInCode(String code) {
+    assertThat(shown("A.java", code, code)).isEqualTo(code);
+  }
+
   private static String shown(String path, String content, String site) {
     Finding finding =
         ResultBuilder.finding(

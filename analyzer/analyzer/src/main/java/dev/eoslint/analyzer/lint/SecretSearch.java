@@ -34,6 +34,10 @@ final class SecretSearch {
   /** Has letters and digits, so that no word of a report equals it by chance. */
   private static final Pattern DISTINCTIVE = Pattern.compile("(?=.*\\d)(?=.*\\p{L})[^\\s$]{8,500}");
 
+  /** The values of auto-commit and the isolation level, which no place makes a secret. */
+  private static final Pattern CLOSED_SET =
+      Pattern.compile("(?i)true|false|read[_-](?:un)?committed");
+
   private final SourceTree sources;
   private final Map<String, Map<Integer, List<SecretPlace>>> placesByFile = new HashMap<>();
   private final Map<String, String> namesBySecret = new TreeMap<>();
@@ -160,7 +164,8 @@ final class SecretSearch {
   }
 
   private void add(String secret, String name, String whole) {
-    if (secret.chars().anyMatch(Character::isLetterOrDigit) && !secret.matches("true|false")) {
+    if (secret.chars().anyMatch(Character::isLetterOrDigit)
+        && !CLOSED_SET.matcher(secret).matches()) {
       namesBySecret.merge(secret, name, (one, other) -> one.compareTo(other) <= 0 ? one : other);
       wholes.add(whole);
       finds++;
