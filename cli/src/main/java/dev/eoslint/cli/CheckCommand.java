@@ -3,6 +3,7 @@ package dev.eoslint.cli;
 import dev.eoslint.analyzer.check.CheckException;
 import dev.eoslint.analyzer.check.Checker;
 import dev.eoslint.analyzer.check.Comparison;
+import dev.eoslint.analyzer.check.IgnoredServiceFiles;
 import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSettings;
@@ -189,6 +190,13 @@ final class CheckCommand implements Command {
       progress.finish(settings.minimumSeverity());
     }
     result = new RequireCompiledOption(arguments).over(result);
+    result =
+        new IgnoredServiceFiles(
+                request,
+                new RequestReader(linter, surroundings).settingsFile(arguments, request),
+                comparison,
+                "run eoslint on '%s' alone")
+            .notedIn(result);
     run.discardIfUnrepeatable(result);
     Surroundings buffered = output.buffered();
     new RunDetails(arguments, buffered).ofVersions(result);

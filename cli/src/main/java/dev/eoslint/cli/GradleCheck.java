@@ -3,6 +3,7 @@ package dev.eoslint.cli;
 import dev.eoslint.analyzer.check.CheckException;
 import dev.eoslint.analyzer.check.Checker;
 import dev.eoslint.analyzer.check.Comparison;
+import dev.eoslint.analyzer.check.IgnoredServiceFiles;
 import dev.eoslint.analyzer.check.InputDigest;
 import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintResult;
@@ -56,16 +57,23 @@ record GradleCheck(GradleValues values, Supplier<Linter> linter, Surroundings su
     RunProgress progress = new RunProgress(surroundings.nanoTime());
     StatusFile status =
         StatusFile.start(values.path("request").resolveSibling("status.txt"), progress);
+    IgnoredServiceFiles ignored =
+        new IgnoredServiceFiles(
+            request,
+            build.settingsFile(request),
+            comparison,
+            "apply the plugin in '%s' and run eoslintCheck there");
     LintResult result;
     try {
       result =
-          new Checker(linter.get(), request)
-              .withProgress(progress)
-              .comparingVerdicts(
-                  Stream.concat(printed.stream(), files.values().stream())
-                      .anyMatch(ReportFormat::comparesVerdicts))
-              .run(comparison)
-              .withFixesBuilt();
+          ignored.notedIn(
+              new Checker(linter.get(), request)
+                  .withProgress(progress)
+                  .comparingVerdicts(
+                      Stream.concat(printed.stream(), files.values().stream())
+                          .anyMatch(ReportFormat::comparesVerdicts))
+                  .run(comparison)
+                  .withFixesBuilt());
     } finally {
       status.stop();
     }

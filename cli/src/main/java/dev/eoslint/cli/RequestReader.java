@@ -64,6 +64,11 @@ final class RequestReader {
     return folders.request(inputs, settings.withLibraries(libraries), List.of());
   }
 
+  /** Returns the file that the settings of {@code request} come from. */
+  Optional<Path> settingsFile(Arguments arguments, LintRequest request) throws UsageException {
+    return settingsFile(new SettingsOptions(arguments).configFile(), request.folders());
+  }
+
   private List<Path> inputs(List<String> paths) throws UsageException {
     List<Path> inputs = new ArrayList<>();
     for (String path : paths.isEmpty() ? List.of("") : paths) {

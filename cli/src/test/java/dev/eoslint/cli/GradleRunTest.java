@@ -110,6 +110,7 @@ final class GradleRunTest {
     assertThat(run("check", whole, "selected=" + project.root().resolve("tools"))).isEmpty();
     assertThat(run("up-to-date", whole)).isPresent();
     assertThat(run("check", whole, "selected=" + module).orElseThrow()).startsWith("eoslint found");
+    assertThat(printed()).contains(".eoslint.yml:1:1: note: ", "apply the plugin in 'orders'");
   }
 
   @Test

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.check.AskedPlace;
 import dev.eoslint.analyzer.check.BaselineUpdate;
 import dev.eoslint.analyzer.check.CheckException;
 import dev.eoslint.analyzer.check.Checker;
+import dev.eoslint.analyzer.check.IgnoredServiceFiles;
 import dev.eoslint.analyzer.fixer.FixOutcome;
 import dev.eoslint.analyzer.fixer.Fixer;
 import dev.eoslint.analyzer.fixer.InboxOutcome;
@@ -91,8 +92,17 @@ final class Analyzer {
             request,
             each -> checker(each).withProgress(progress).run(options.comparison()).withFixesBuilt(),
             Function.identity());
+    IgnoredServiceFiles ignored =
+        new IgnoredServiceFiles(
+            request,
+            settingsPath(options.config(), folders()),
+            options.comparison(),
+            "run Maven in '%s'");
     return new BuildAnalysis(
-        result, reactor, request.settings(), Duration.ofNanos(System.nanoTime() - start));
+        ignored.notedIn(result),
+        reactor,
+        request.settings(),
+        Duration.ofNanos(System.nanoTime() - start));
   }
 
   /**
@@ -259,6 +269,11 @@ final class Analyzer {
               + Printable.lines(String.valueOf(wrong.getMessage())),
           wrong);
     }
+  }
+
+  private Optional<Path> settingsPath(Optional<String> config, ProjectFolders folders)
+      throws MojoExecutionException {
+    return config.isEmpty() ? folders.settingsFile() : Optional.of(existing(config.get(), folders));
   }
 
   /** A path in a parent POM is meant from the root, also when Maven starts in a child. */

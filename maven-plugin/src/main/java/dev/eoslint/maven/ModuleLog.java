@@ -107,7 +107,8 @@ final class ModuleLog {
         .forEach(gap -> addEntry(Level.DEBUG, lines.of(gap)));
     Set<Site> logged = gaps.stream().map(CoverageGap::site).collect(Collectors.toSet());
     for (Notice notice : module.notices()) {
-      if (notice.level() == Notice.Level.INCOMPLETE && !logged.contains(notice.site())) {
+      if (notice.isProminent()
+          || (notice.level() == Notice.Level.INCOMPLETE && !logged.contains(notice.site()))) {
         addEntry(Level.WARN, lines.of(notice));
       } else {
         addEntry(Level.DEBUG, lines.of(notice));

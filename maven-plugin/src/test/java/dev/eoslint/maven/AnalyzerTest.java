@@ -140,6 +140,16 @@ final class AnalyzerTest {
   }
 
   @Test
+  void buildOfAllModulesNamesTheSettingsOfOneThatItIgnores() throws Exception {
+    write("pricing/.eoslint.yml", "failOn: never\n");
+
+    assertThat(analyze("", Optional.empty()).reported().notices())
+        .singleElement()
+        .matches(note -> note.site().file().equals("pricing/.eoslint.yml"))
+        .matches(note -> note.message().endsWith("run Maven in 'pricing'."));
+  }
+
+  @Test
   void tellsWhereItLookedForTheSettingsFile() {
     assertThatExceptionOfType(MojoExecutionException.class)
         .isThrownBy(() -> analyze("pricing", Optional.of("lint.yml")))

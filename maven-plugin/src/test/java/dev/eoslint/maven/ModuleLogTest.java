@@ -17,6 +17,7 @@ import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.RelatedSite;
 import dev.eoslint.analyzer.rule.Remedy;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.reports.cache.Transcript;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -148,6 +149,15 @@ final class ModuleLogTest {
         .startsWith(
             "[DEBUG] " + place + " coverage gap (unseen-code): It is not seen. Fix: Include it.",
             "[INFO] " + place + " coverage gap (unseen-code): It is not seen. Fix: Include it.");
+  }
+
+  @Test
+  void prominentNoteIsAWarning() {
+    Notice note = Notice.prominent(note("B.java").site(), "It is ignored.");
+    new ModuleLog(transcript, ModuleLog.PREFIX).write(result(root, List.of(), List.of(note)));
+
+    assertThat(logged())
+        .containsExactly("[WARNING] " + root.resolve("B.java") + ":[1,1] It is ignored.");
   }
 
   @Test

@@ -47,6 +47,7 @@ public final class InputDigest {
         Stream.of(
                 origins.stream(),
                 Stream.of(BaselineName.in(request.folders().baselineFolder())),
+                IgnoredServiceFiles.services(request, sources).stream().map(BaselineName::in),
                 sources.files().stream().map(SourceFile::location),
                 sources.otherTexts().stream().map(SourceFile::location),
                 peers.locations().stream(),

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.source;
 
+import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.Site;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -12,8 +13,10 @@ import java.util.Comparator;
  * @param site the place; the start of the file when no better place is known
  * @param message one full sentence without line breaks
  * @param isFault whether the cause is a bug in eoslint rather than the input
+ * @param isProminent whether it is a note that even the reports without other notes show
  */
-public record Notice(Level level, Site site, String message, boolean isFault)
+public record Notice(
+    Level level, Site site, String message, boolean isFault, @Internal boolean isProminent)
     implements Comparable<Notice> {
 
   private static final String PLEASE_REPORT = "Please report this fault of eoslint.";
@@ -23,9 +26,20 @@ public record Notice(Level level, Site site, String message, boolean isFault)
           .thenComparing(Notice::level)
           .thenComparing(Notice::message);
 
+  /** Creates a notice that is not prominent. */
+  public Notice(Level level, Site site, String message, boolean isFault) {
+    this(level, site, message, isFault, false);
+  }
+
   /** Creates a notice about the input. */
   public Notice(Level level, Site site, String message) {
     this(level, site, message, false);
+  }
+
+  /** Returns a note that the user must not miss. */
+  @Internal
+  public static Notice prominent(Site site, String message) {
+    return new Notice(Level.NOTE, site, message, false, true);
   }
 
   /**
