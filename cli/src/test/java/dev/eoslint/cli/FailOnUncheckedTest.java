@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,6 +66,19 @@ final class FailOnUncheckedTest {
     assertThat(with.exitCode()).isOne();
     assertThat(with.out()).hasLineCount(1).contains("[not-checked]");
     assertThat(with.err()).doesNotContain(": gap: ", ": not checked: ");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"github, '::[a-z]+ file='", "junit, 'file=\"'", "markdown, '\\* at `'"})
+  void placeHasOneEntryAndNoneOnceItIsAccepted(String format, String lead) {
+    Pattern entry = Pattern.compile(lead + FILE);
+    String asked = "--format=" + format;
+
+    assertThat(entry.matcher(project.run(asked).out()).results()).hasSize(1);
+    assertThat(entry.matcher(project.run(asked, OPTION).out()).results()).hasSize(1);
+    project.run("baseline", OPTION);
+    assertThat(project.run(asked, OPTION).out()).doesNotContainPattern(entry);
+    assertThat(project.run(asked).out()).doesNotContainPattern(entry);
   }
 
   @Test

@@ -59,6 +59,33 @@ final class ServiceFolderTest {
   }
 
   @Test
+  void wholeRunNamesTheFilesOfAServiceThatItIgnores() throws IOException {
+    joinRepository();
+    project.write("orders/.eoslint.yml", "");
+    project.write("orders/" + BASELINE, "");
+    project.write(".github/workflows/eoslint.yml", "name: eoslint");
+    String settings = "orders/.eoslint.yml";
+
+    assertThat(project.run().err())
+        .contains(settings + ":1:1: note: ", "orders/" + BASELINE, "run eoslint on 'orders' alone")
+        .doesNotContain("workflows", "put a settings file");
+    assertThat(project.run("--format=github").out()).contains("::notice file=" + settings);
+    assertThat(project.run("--format=markdown").out()).contains(settings);
+    assertThat(project.run("orders").err()).doesNotContain("ignores");
+    assertThat(project.run("--no-baseline", "--config", settings).err()).doesNotContain("ignores");
+  }
+
+  @Test
+  void baselineThatNoRunFindsNeedsASettingsFile() throws IOException {
+    joinRepository();
+    project.write("tools/src/main/java/Sender.java", SENDER);
+    project.write("tools/" + BASELINE, "");
+
+    assertThat(project.run("tools").err()).contains("tools/" + BASELINE, "put a settings file");
+    assertThat(project.run("orders").err()).doesNotContain("ignores");
+  }
+
+  @Test
   void buildThatListsTheServiceNeedsNoRepository() throws IOException {
     project.write(
         "pom.xml",

@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.analyzer.source.Notice;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -101,13 +102,20 @@ record Entry(
   }
 
   /** Returns the gaps that can fail a run and are not among the {@link #failures}. */
-  static List<Entry> failingGaps(LintResult result) {
-    return gaps(result).stream().filter(gap -> !gap.kind().isAdvisory()).map(Entry::ofGap).toList();
+  static List<Entry> failingGaps(LintResult result, boolean failOnGaps) {
+    return unansweredGaps(result, failOnGaps).stream()
+        .filter(gap -> !gap.kind().isAdvisory())
+        .map(Entry::ofGap)
+        .toList();
   }
 
   /** Returns one entry for each cause of advisory gaps, of which there can be hundreds. */
   static List<Entry> advisoryCauses(LintResult result, SitePaths paths) {
-    return causes(gaps(result).stream().filter(gap -> gap.kind().isAdvisory()).toList(), paths);
+    return causes(
+        unansweredGaps(result, /* failOnGaps= */ false).stream()
+            .filter(gap -> gap.kind().isAdvisory())
+            .toList(),
+        paths);
   }
 
   /** Returns the gaps that are not among the {@link #failures}. */
@@ -116,6 +124,39 @@ record Entry(
     return result.coverage().gaps().stream()
         .filter(gap -> gap.kind().isAdvisory() || !failed.contains(gap.site()))
         .toList();
+  }
+
+  /** Returns the {@link #gaps} without the {@link AnsweredGaps}. */
+  static List<CoverageGap> unansweredGaps(LintResult result, boolean failOnGaps) {
+    AnsweredGaps answered = new AnsweredGaps(result, failOnGaps);
+    return gaps(result).stream().filter(gap -> !answered.contains(gap)).toList();
+  }
+
+  /** Returns the prominent notes. */
+  static List<Entry> notes(LintResult result) {
+    return result.notices().stream()
+        .filter(Notice::isProminent)
+        .map(note -> new Entry(note.site(), "note", note.message(), List.of()))
+        .toList();
+  }
+
+  /** Returns one entry for each place, which has the texts of all entries there. */
+  static List<Entry> onePerPlace(List<Entry> entries) {
+    Map<Site, Entry> byPlace = new LinkedHashMap<>();
+    entries.forEach(entry -> byPlace.merge(entry.site(), entry, Entry::followedBy));
+    return List.copyOf(byPlace.values());
+  }
+
+  private Entry followedBy(Entry other) {
+    return new Entry(
+        site,
+        name,
+        message,
+        Stream.of(details, List.of("Also: " + other.message), other.details)
+            .flatMap(List::stream)
+            .filter(line -> !line.equals("Also: " + message))
+            .distinct()
+            .toList());
   }
 
   /** Returns one entry for each cause, with a few of its places. */

@@ -30,8 +30,11 @@ final class GitHubReport implements Report {
     List<Entry> notices = new ArrayList<>(Entry.findings(result, Severity.INFO, paths));
     errors.addAll(Entry.failures(result));
     errors.addAll(Entry.failingEntries(result));
-    (failOnGaps ? errors : notices).addAll(Entry.failingGaps(result));
-    notices.addAll(Entry.advisoryCauses(result, paths));
+    List<Entry> passingGaps = new ArrayList<>();
+    (failOnGaps ? errors : passingGaps).addAll(Entry.failingGaps(result, failOnGaps));
+    passingGaps.addAll(Entry.advisoryCauses(result, paths));
+    notices.addAll(Entry.onePerPlace(passingGaps));
+    notices.addAll(0, Entry.notes(result));
 
     StringBuilder log = new StringBuilder();
     errors.forEach(entry -> log.append(command("error", entry, paths)));

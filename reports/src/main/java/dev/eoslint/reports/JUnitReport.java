@@ -56,7 +56,7 @@ final class JUnitReport implements Report {
     }
     Entry.failingEntries(result).forEach(entry -> cases.add(new Case(entry, Status.FAILURE)));
     Status ofGaps = failOnGaps ? Status.FAILURE : Status.SKIPPED;
-    Entry.failingGaps(result).forEach(entry -> cases.add(new Case(entry, ofGaps)));
+    Entry.failingGaps(result, failOnGaps).forEach(entry -> cases.add(new Case(entry, ofGaps)));
     Entry.advisoryCauses(result, paths)
         .forEach(entry -> cases.add(new Case(entry, Status.SKIPPED)));
     Entry.failures(result).forEach(entry -> cases.add(new Case(entry, Status.ERROR)));

@@ -18,6 +18,16 @@ final class MarkdownReport implements Report {
   /** In characters, for all sections. It is below the 65,536 that GitHub allows in a comment. */
   private static final int PAGE_LIMIT = 64_000;
 
+  private final boolean failOnGaps;
+
+  MarkdownReport() {
+    this(false);
+  }
+
+  MarkdownReport(boolean failOnGaps) {
+    this.failOnGaps = failOnGaps;
+  }
+
   @Override
   public void write(LintResult result, OutputStream out) throws IOException {
     SitePaths paths = new SitePaths(result);
@@ -49,13 +59,14 @@ final class MarkdownReport implements Report {
   }
 
   /** The heading counts named items and gaps, and the list has one entry for each cause of gaps. */
-  private static String notChecked(LintResult result, SitePaths paths, int limit) {
+  private String notChecked(LintResult result, SitePaths paths, int limit) {
     NamedItems items = new NamedItems(result);
     List<CoverageGap> gaps =
-        Entry.gaps(result).stream()
+        Entry.unansweredGaps(result, failOnGaps).stream()
             .filter(gap -> !gap.kind().isAdvisory() || !items.standFor(gap))
             .toList();
     List<String> list = new ArrayList<>(items(Entry.failures(result), paths));
+    list.addAll(items(Entry.notes(result), paths));
     for (NamedItems.Group group : items.groups()) {
       list.add(
           item(Entry.ofItems(group), paths)

@@ -158,13 +158,16 @@ public final class MavenConsoleLines {
   }
 
   /**
-   * Returns the gaps that are not advisory. Of those that share their remedy and that items of the
-   * main checks already stand for, it returns only the first.
+   * Returns the gaps that are not advisory, without the {@link AnsweredGaps}. Of those that share
+   * their remedy and that items of the main checks already stand for, it returns only the first.
    */
   @Internal
   public List<CoverageGap> gapsToWarnOf() {
     NamedItems items = new NamedItems(result);
-    List<CoverageGap> gaps = result.coverage().failingGaps();
+    // With failOnGaps, the failure of the build lists them.
+    AnsweredGaps answered = new AnsweredGaps(result, /* failOnGaps= */ false);
+    List<CoverageGap> gaps =
+        result.coverage().failingGaps().stream().filter(gap -> !answered.contains(gap)).toList();
     Set<CoverageGap> repeated =
         GapCause.of(gaps.stream().filter(items::standFor).toList()).stream()
             .flatMap(cause -> cause.gaps().stream().skip(1))

@@ -70,7 +70,7 @@ public enum ReportFormat {
       case JSON -> new JsonReport(options.toolVersion());
       case SARIF -> (result, out) -> sarif(result, options).write(result, out);
       case GITHUB -> new GitHubReport(options.failOnGaps());
-      case MARKDOWN -> new MarkdownReport();
+      case MARKDOWN -> new MarkdownReport(options.failOnGaps());
       case GITLAB -> new GitLabReport();
       case CHECKSTYLE -> new CheckstyleReport();
       case JUNIT -> new JUnitReport(options.failOn(), options.failOnGaps());

@@ -186,8 +186,11 @@ final class CoverageReportsTest {
   @Test
   void advisoryGapsFailNoCiReport() throws IOException {
     assertThat(text(new GitHubReport(true)).lines())
-        .hasSize(6)
-        .allMatch(line -> line.startsWith("::notice "));
+        .hasSize(2)
+        .allMatch(line -> line.startsWith("::notice "))
+        .last()
+        .asString()
+        .contains("Remedy 0.", "Remedy 1.", "Remedy 2.", "Remedy 3.", "Remedy 4.");
     assertThat(text(new JUnitReport(FailingLevel.WARNING, true)))
         .contains("<skipped")
         .doesNotContain("<failure");
