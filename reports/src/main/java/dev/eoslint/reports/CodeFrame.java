@@ -2,6 +2,7 @@ package dev.eoslint.reports;
 
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Severity;
+import java.util.Optional;
 
 /**
  * The line of a finding with the line above and carets below the range. Of a range over several
@@ -26,7 +27,7 @@ final class CodeFrame {
   }
 
   /**
-   * Returns two or three lines, each with a final line feed; nothing when there is nothing there.
+   * Returns two to four lines, each with a final line feed; nothing when there is nothing there.
    *
    * @param severity gives the carets their colour
    */
@@ -48,17 +49,25 @@ final class CodeFrame {
         + palette.guide(margin(""))
         + blanks(head + line.substring(from, start))
         + carets
-        + "\n";
+        + "\n"
+        + valueBelow().map(value -> row(palette, number(site.startLine() + 1), value)).orElse("");
   }
 
-  /** Returns the line without its indentation. */
+  /** Returns the line without its indentation, followed by a value that stands below it. */
   String code() {
     String line = text.line(site.startLine());
     int from = firstShown(line);
     int to = boundary(line, from + LONGEST_LINE);
     return (from > 0 ? CUT : "")
         + Printable.sourceLine(line.substring(from, to)).strip()
-        + (to < line.length() ? CUT : "");
+        + (to < line.length() ? CUT : "")
+        + valueBelow().map(value -> " " + Printable.sourceLine(value).strip()).orElse("");
+  }
+
+  /** Returns the next line of a configuration file, which an excerpt has only for its value. */
+  private Optional<String> valueBelow() {
+    return Optional.of(text.line(site.startLine() + 1))
+        .filter(line -> !site.isInCode() && !line.isBlank() && line.length() <= LONGEST_LINE);
   }
 
   private int firstShown(String line) {
@@ -78,7 +87,8 @@ final class CodeFrame {
   }
 
   private String margin(String number) {
-    String blanks = " ".repeat(number(site.startLine()).length() - number.length());
+    int last = site.startLine() + (valueBelow().isPresent() ? 1 : 0);
+    String blanks = " ".repeat(number(last).length() - number.length());
     return "  " + blanks + number + " | ";
   }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.analyzer.source.SourceText;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -123,6 +124,16 @@ final class CodeFrameTest {
   void bringsAColumnBackIntoTheLine() {
     assertThat(print(new SourceText("A.java", "ab"), new Site("A.java", 1, 9, 1, 12)))
         .isEqualTo("  1 | ab\n    |   ^\n");
+  }
+
+  @Test
+  void showsTheValueBelowTheNameOfASetting() {
+    Excerpt entry = new Excerpt(9, List.of("name: AUTO_COMMIT", "value: true"));
+    CodeFrame frame = new CodeFrame(entry, new Site("a.yml", 9, 1, 9, 1));
+
+    assertThat(frame.print(new Palette(false), Severity.ERROR))
+        .isEqualTo("   9 | name: AUTO_COMMIT\n     | ^\n  10 | value: true\n");
+    assertThat(frame.code()).isEqualTo("name: AUTO_COMMIT value: true");
   }
 
   private static String frame(String content, String snippet) {
