@@ -6,21 +6,18 @@ import dev.eoslint.analyzer.lint.suppression.SuppressionInsertion;
 import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
-import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.analyzer.source.DeepStack;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.Folders;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The last lines of a build that fails on findings: how many there are, their causes, and what to
@@ -84,7 +81,7 @@ public final class BuildFailure {
     lines.add(
         "eoslint found %s, and 'failOn' is '%s'%s:"
             .formatted(
-                counts(result.findings()),
+                String.join(", ", MessageCounts.byCause(result).phrases()),
                 failOn.word(),
                 others
                     .filter(any -> mode.failFast())
@@ -117,7 +114,9 @@ public final class BuildFailure {
         build.findings().stream().filter(each -> !own.containsAll(each.unfolded())).toList();
     return others.isEmpty()
         ? Optional.empty()
-        : Optional.of("Other modules have %s.".formatted(counts(others)));
+        : Optional.of(
+            "Other modules have %s."
+                .formatted(String.join(", ", MessageCounts.of(others, build).phrases())));
   }
 
   private String line(FindingGroup cause) {
@@ -135,7 +134,10 @@ public final class BuildFailure {
     for (FindingGroup cause : causes.groups()) {
       lines.add(line(cause));
       for (FindingGroup.Fix fix : cause.fixes()) {
-        String scope = cause.members().size() > 1 ? cause.scopeOf(fix.members()) + " " : "";
+        String scope =
+            cause.members().size() > 1 && cause.review().isEmpty()
+                ? cause.scopeOf(fix.members()) + " "
+                : "";
         lines.add("    fix: " + scope + fix.text());
         fix.snippet()
             .map(FixCode::indented)
@@ -144,16 +146,6 @@ public final class BuildFailure {
       }
     }
     return lines;
-  }
-
-  private static String counts(List<Finding> findings) {
-    List<Severity> severities = findings.stream().map(Finding::severity).toList();
-    return Stream.of(Severity.ERROR, Severity.WARNING, Severity.INFO)
-        .filter(severities::contains)
-        .map(
-            severity ->
-                Wording.counted(Collections.frequency(severities, severity), severity.word()))
-        .collect(Collectors.joining(", "));
   }
 
   /** The fix of an info elsewhere would not make the build pass. */

@@ -186,10 +186,7 @@ public final class ConsoleReport implements Report {
         return;
       }
       printNotices();
-      NamedItems items =
-          style == ConsoleStyle.PLAIN || detail == Detail.VERBOSE
-              ? NamedItems.byPlace(result)
-              : new NamedItems(result);
+      NamedItems items = isByPlace() ? NamedItems.byPlace(result) : new NamedItems(result);
       for (String line : items.lines(this::describe)) {
         rest.write(line + "\n");
       }
@@ -197,8 +194,15 @@ public final class ConsoleReport implements Report {
       printCauses();
       rest.write(MainCheckCounts.of(result).map(line -> line + "\n").orElse(""));
       rest.write(SummaryLine.ofFixes(result, commands).map(line -> line + "\n").orElse(""));
-      rest.write(SummaryLine.of(result, elapsed, commands) + "\n");
+      MessageCounts counts =
+          isByPlace() ? MessageCounts.byFinding(result) : MessageCounts.byCause(result);
+      rest.write(
+          SummaryLine.of(result, counts, elapsed, commands, result.summary().failOn()) + "\n");
       rest.flush();
+    }
+
+    private boolean isByPlace() {
+      return style == ConsoleStyle.PLAIN || detail == Detail.VERBOSE;
     }
 
     private void printFindings(List<Finding> fresh) throws IOException {
@@ -214,7 +218,7 @@ public final class ConsoleReport implements Report {
         }
       } else {
         Map<String, String> printed = new HashMap<>();
-        for (FindingGroup group : FindingGroup.of(fresh)) {
+        for (FindingGroup group : FindingGroup.of(fresh, sources)) {
           findings.write(block(group, Background.brief(group), part -> part.textAfter(printed)));
         }
       }
@@ -227,7 +231,7 @@ public final class ConsoleReport implements Report {
       }
       FailingCauses causes = FailingCauses.of(result, result.summary().failOn());
       boolean inSight =
-          FindingGroup.of(result.findings()).size() == 1 && result.notices().isEmpty();
+          FindingGroup.of(result.findings(), sources).size() == 1 && result.notices().isEmpty();
       if (!causes.groups().isEmpty() && !inSight) {
         rest.write(
             palette.strong("To fix:")

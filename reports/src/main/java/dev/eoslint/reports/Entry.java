@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -41,6 +42,10 @@ record Entry(
 
   /** Returns the message of a group, without its fixes. */
   static Entry ofGroup(FindingGroup group, SitePaths paths) {
+    Optional<ListenerReview> review = group.review();
+    if (review.isPresent()) {
+      return new Entry(group.site(), group.first().rule(), group.message(), review.get().lines());
+    }
     List<String> details = new ArrayList<>();
     String label = group.cause().isPresent() ? "At: " : "Also: ";
     for (Finding member : FindingGroup.listed(group.places())) {

@@ -18,7 +18,8 @@ record FailingCauses(List<FindingGroup> groups) {
             result.findings().stream()
                 .filter(finding -> failOn.includes(finding.severity()))
                 .sorted(Finding.WORST_FIRST)
-                .toList()));
+                .toList(),
+            new Sources(result)));
   }
 
   /** Returns how to name the place of a cause, so that it differs from those of the others. */

@@ -2,6 +2,7 @@ package dev.eoslint.reports;
 
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.rule.OpenPlace;
 import dev.eoslint.analyzer.rule.Remedy;
 import dev.eoslint.analyzer.rule.Severity;
 import java.util.ArrayList;
@@ -32,24 +33,48 @@ record FindingGroup(List<Finding> members) {
    * Groups findings by their cause, in the order of their first members. Findings of different
    * severities stay apart, because only some of them may fail the build.
    */
-  static List<FindingGroup> of(List<Finding> findings) {
+  static List<FindingGroup> of(List<Finding> findings, Sources sources) {
     Map<List<Object>, List<Finding>> groups = new LinkedHashMap<>();
     for (Finding finding : findings) {
       for (Finding part : finding.unfolded()) {
-        groups.computeIfAbsent(key(part, finding), key -> new ArrayList<>()).add(part);
+        groups.computeIfAbsent(key(part, finding, sources), key -> new ArrayList<>()).add(part);
       }
     }
     return groups.values().stream().map(FindingGroup::new).toList();
   }
 
-  private static List<Object> key(Finding part, Finding whole) {
+  private static List<Object> key(Finding part, Finding whole, Sources sources) {
     // A part of another rule is a consequence of the whole, and goes where that goes.
     Finding owner = part.rule().equals(whole.rule()) ? part : whole.unfolded().get(0);
+    Finding first = whole.unfolded().get(0);
     return owner
         .remedy()
-        .cause()
+        .place()
+        .<Object>map(OpenPlace::listener)
+        .or(() -> owner.remedy().cause())
+        .or(() -> editOf(first, sources))
         .map(cause -> List.<Object>of(cause, owner.severity(), owner.lowered()))
-        .orElseGet(() -> List.of(whole.unfolded().get(0)));
+        .orElseGet(() -> List.of(first));
+  }
+
+  /** Returns what is equal for the findings on one setting that several files repeat. */
+  private static Optional<List<Object>> editOf(Finding finding, Sources sources) {
+    return finding.site().isInCode() || finding.fix().isEmpty()
+        ? Optional.empty()
+        : sources
+            .lineAt(finding.site())
+            .map(
+                line ->
+                    List.of(
+                        finding.rule(), finding.fix(), finding.remedy().snippet(), line.strip()));
+  }
+
+  /** Returns the question about a listener, if the members are calls that were not checked. */
+  Optional<ListenerReview> review() {
+    return ListenerReview.of(
+        members.stream()
+            .flatMap(member -> ListenerReview.Call.of(member.site(), member.remedy()).stream())
+            .toList());
   }
 
   /** Returns the member whose why, steps and related places stand for all. */
@@ -59,7 +84,9 @@ record FindingGroup(List<Finding> members) {
 
   /** Returns the cause that heads the message; empty if the first member heads it. */
   Optional<Remedy.Cause> cause() {
-    return members.size() > 1 ? first().remedy().cause() : Optional.empty();
+    return review()
+        .map(ListenerReview::heading)
+        .or(() -> members.size() > 1 ? first().remedy().cause() : Optional.empty());
   }
 
   Severity severity() {
@@ -85,7 +112,7 @@ record FindingGroup(List<Finding> members) {
 
   /** Returns the why of the first member, with its place if the others have different ones. */
   String why() {
-    String why = first().why();
+    String why = review().isPresent() ? "" : first().why();
     return why.isEmpty()
             || cause().isEmpty()
             || members.stream().allMatch(member -> member.why().equals(why))
@@ -106,6 +133,11 @@ record FindingGroup(List<Finding> members) {
     return member.rule().equals(first().rule()) ? "" : " [" + member.rule() + "]";
   }
 
+  /** Returns what introduces a fix, with a blank after it; empty if the fix is for all members. */
+  String leadOf(List<Finding> some) {
+    return some.size() == members.size() ? "" : scopeOf(some) + " ";
+  }
+
   /** Returns what introduces a fix that is only for some members. */
   String scopeOf(List<Finding> some) {
     return "For %s%s:"
@@ -114,10 +146,10 @@ record FindingGroup(List<Finding> members) {
             countOfUnlisted(some).map(" "::concat).orElse(""));
   }
 
-  /** Returns {@code 4 places}; empty if there is one. */
+  /** Returns {@code 4 places}; empty if there is one, or the heading counts them. */
   Optional<String> countOfPlaces() {
     long count = members.stream().map(Finding::site).distinct().count();
-    return count > 1 ? Optional.of(count + " places") : Optional.empty();
+    return count > 1 && review().isEmpty() ? Optional.of(count + " places") : Optional.empty();
   }
 
   static <T> List<T> listed(List<T> places) {
@@ -131,8 +163,19 @@ record FindingGroup(List<Finding> members) {
         : Optional.empty();
   }
 
-  /** Returns the distinct fixes, except those of members that merely follow from the first. */
+  /** Returns what to do. */
   List<Fix> fixes() {
+    return review()
+        .map(
+            review ->
+                review.waysOut().stream()
+                    .map(way -> new Fix(way.text(), way.code(), members))
+                    .toList())
+        .orElseGet(this::fixesOfMembers);
+  }
+
+  /** Returns the distinct fixes, except those of members that merely follow from the first. */
+  private List<Fix> fixesOfMembers() {
     return members.stream()
         .filter(member -> member.rule().equals(first().rule()) || hasTheCause(member))
         .filter(member -> !member.fix().isEmpty() || member.remedy().snippet().isPresent())

@@ -61,7 +61,8 @@ final class MapPageData {
     objects(json, "diagrams", Diagram.allOf(result.guarantees().withPeers()), this::diagram);
     JsonFields.mainChecks(json, result.coverage().mainChecks().items());
     json.writeNumberField("findingCount", result.findings().size());
-    objects(json, "groups", FindingGroup.of(result.inReadingOrder()), this::group);
+    objects(
+        json, "groups", FindingGroup.of(result.inReadingOrder(), new Sources(result)), this::group);
     objects(
         json,
         "accepted",

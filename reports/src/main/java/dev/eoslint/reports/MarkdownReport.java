@@ -36,6 +36,7 @@ final class MarkdownReport implements Report {
     List<String> errors = new ArrayList<>(messages(result, Severity.ERROR, paths));
     errors.addAll(items(stale, paths));
     int limit = PAGE_LIMIT / (weakened.isEmpty() ? 4 : 5);
+    MessageCounts counts = MessageCounts.byCause(result);
     String summary = SummaryLine.of(result, Optional.empty(), Commands.COMMAND_LINE);
     String page =
         "## "
@@ -45,14 +46,14 @@ final class MarkdownReport implements Report {
             + summary.lines().map(MarkdownText::prose).collect(Collectors.joining("\n\n"))
             + "\n"
             + section("Weakened guarantees", weakened.size(), items(weakened, paths), limit)
-            + section("Errors", result.count(Severity.ERROR) + stale.size(), errors, limit)
+            + section("Errors", counts.count(Severity.ERROR) + stale.size(), errors, limit)
             + section(
                 "Warnings",
-                result.count(Severity.WARNING),
+                counts.count(Severity.WARNING),
                 messages(result, Severity.WARNING, paths),
                 limit)
             + section(
-                "Infos", result.count(Severity.INFO), messages(result, Severity.INFO, paths), limit)
+                "Infos", counts.count(Severity.INFO), messages(result, Severity.INFO, paths), limit)
             + notChecked(result, paths, limit);
     out.write(page.getBytes(StandardCharsets.UTF_8));
     out.flush();
@@ -102,7 +103,8 @@ final class MarkdownReport implements Report {
     return FindingGroup.of(
             result.inReadingOrder().stream()
                 .filter(finding -> finding.severity() == severity)
-                .toList())
+                .toList(),
+            new Sources(result))
         .stream()
         .map(group -> item(Entry.ofGroup(group, paths), paths) + fixes(group))
         .toList();
@@ -112,7 +114,7 @@ final class MarkdownReport implements Report {
     List<FindingGroup.Fix> fixes = group.fixes();
     StringBuilder list = new StringBuilder();
     for (FindingGroup.Fix fix : fixes) {
-      String scope = fixes.size() > 1 ? group.scopeOf(fix.members()) + " " : "";
+      String scope = fixes.size() > 1 ? group.leadOf(fix.members()) : "";
       list.append("  - ").append(MarkdownText.prose("Fix: " + scope + fix.text())).append('\n');
       fix.snippet().ifPresent(code -> list.append(FixCode.fenced(code).indent(4)));
     }

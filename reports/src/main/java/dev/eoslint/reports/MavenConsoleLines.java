@@ -92,7 +92,9 @@ public final class MavenConsoleLines {
   /** Returns one message for each cause of some findings. */
   @Internal
   public List<Message> messages(List<Finding> findings, boolean withReasons) {
-    return FindingGroup.of(findings).stream().map(group -> message(group, withReasons)).toList();
+    return FindingGroup.of(findings, sources).stream()
+        .map(group -> message(group, withReasons))
+        .toList();
   }
 
   private Message message(FindingGroup group, boolean withReasons) {
@@ -235,7 +237,7 @@ public final class MavenConsoleLines {
   public String summary(Optional<Duration> elapsed, FailingLevel failOn) {
     List<CoverageGap> gaps = result.coverage().gaps();
     return (gaps.isEmpty() ? "" : "Not checked: " + SummaryLine.ofGaps(gaps) + ". ")
-        + SummaryLine.of(result, elapsed, Commands.MAVEN, failOn);
+        + SummaryLine.of(result, MessageCounts.byCause(result), elapsed, Commands.MAVEN, failOn);
   }
 
   /** Returns the line that counts the fixable findings; empty if there are none. */

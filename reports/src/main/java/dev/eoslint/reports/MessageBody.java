@@ -60,7 +60,13 @@ final class MessageBody {
   }
 
   private Paragraph where() {
-    return Paragraph.always(group.cause().isPresent() ? table() : frameAndOthers());
+    return Paragraph.always(
+        group
+            .review()
+            .map(
+                review ->
+                    review.lines().stream().map(line -> labeled("at", line)).collect(joining()))
+            .orElseGet(() -> group.cause().isPresent() ? table() : frameAndOthers()));
   }
 
   private List<Paragraph> fixes() {
@@ -143,7 +149,7 @@ final class MessageBody {
   /** Returns the text that some fixes share, and the code of each. */
   private List<Paragraph> fix(List<FindingGroup.Fix> alike, boolean oneOfSeveral) {
     List<Finding> members = alike.stream().flatMap(fix -> fix.members().stream()).toList();
-    String scope = oneOfSeveral ? group.scopeOf(members) + " " : "";
+    String scope = oneOfSeveral ? group.leadOf(members) : "";
     List<Paragraph> paragraphs = new ArrayList<>();
     paragraphs.add(Paragraph.always(labeled("fix", scope + alike.get(0).text())));
     for (FindingGroup.Fix fix : alike.stream().limit(SHOWN_SNIPPETS).toList()) {

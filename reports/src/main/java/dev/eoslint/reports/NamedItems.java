@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.lint.suppression.Scopes;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.rule.OpenPlace;
 import dev.eoslint.analyzer.rule.Remedy;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -26,15 +27,25 @@ final class NamedItems {
   private final Set<Site> named;
   private final Set<Site> accepted;
 
-  /** Items with the same place and step, or with the same cause. */
-  record Group(List<CheckedItem> items) {
+  /** Items with the same place and step, with the same cause, or of the same listener. */
+  record Group(List<CheckedItem> items, boolean byListener) {
     Site site() {
       return cause().map(Remedy.Cause::site).orElse(items.get(0).site());
     }
 
     /** Returns the cause that stands for the items, if they are at several places. */
     private Optional<Remedy.Cause> cause() {
-      return items.get(0).cause().filter(any -> places().size() > 1);
+      return review()
+          .map(ListenerReview::heading)
+          .or(() -> items.get(0).cause().filter(any -> places().size() > 1));
+    }
+
+    private Optional<ListenerReview> review() {
+      return ListenerReview.of(
+          items.stream()
+              .filter(any -> byListener)
+              .flatMap(item -> ListenerReview.Call.of(item.site(), item.remedy()).stream())
+              .toList());
     }
 
     private List<Site> places() {
@@ -42,7 +53,12 @@ final class NamedItems {
     }
 
     List<Remedy.Snippet> snippets() {
-      return items.stream().flatMap(item -> item.remedy().snippet().stream()).distinct().toList();
+      return review()
+          .map(review -> review.waysOut().stream().map(OpenPlace.WayOut::code))
+          .orElseGet(() -> items.stream().map(item -> item.remedy().snippet()))
+          .flatMap(Optional::stream)
+          .distinct()
+          .toList();
     }
 
     /** Returns the code of the steps, each line with a line feed in front. */
@@ -66,6 +82,17 @@ final class NamedItems {
 
     /** Returns the cause with its places, or else the reasons, and then the steps. */
     String text() {
+      Optional<ListenerReview> review = review();
+      if (review.isPresent()) {
+        return Printable.oneLine(
+            "%s %s Fix: %s"
+                .formatted(
+                    review.get().heading().message(),
+                    String.join(" ", review.get().lines()),
+                    review.get().waysOut().stream()
+                        .map(OpenPlace.WayOut::text)
+                        .collect(Collectors.joining(" "))));
+      }
       String reasons =
           cause()
               .map(shared -> shared.message() + " " + affected())
@@ -90,12 +117,12 @@ final class NamedItems {
     }
   }
 
-  /** Groups the items by their cause. */
+  /** Groups the items by their listener or cause. */
   NamedItems(LintResult result) {
-    this(result, item -> item.cause().map(Object.class::cast).orElseGet(() -> placeAndStep(item)));
+    this(result, /* merged= */ true);
   }
 
-  private NamedItems(LintResult result, Function<CheckedItem, Object> key) {
+  private NamedItems(LintResult result, boolean merged) {
     MainCheckAccount account = result.coverage().mainChecks();
     List<CheckedItem> aside =
         account.items().stream()
@@ -113,8 +140,8 @@ final class NamedItems {
                     account.unchecked().stream()
                         .filter(item -> !reported.contains(item.site()))
                         .toList(),
-                    key),
-                grouped(aside, key))
+                    merged),
+                grouped(aside, merged))
             .toList();
     named = placesOf(Stream.concat(account.unchecked().stream(), aside.stream()));
     accepted =
@@ -123,19 +150,31 @@ final class NamedItems {
 
   /** Returns the items with a group for each place. */
   static NamedItems byPlace(LintResult result) {
-    return new NamedItems(result, NamedItems::placeAndStep);
+    return new NamedItems(result, /* merged= */ false);
   }
 
   private static Object placeAndStep(CheckedItem item) {
     return List.of(item.site(), item.step());
   }
 
-  private static Stream<Group> grouped(List<CheckedItem> items, Function<CheckedItem, Object> key) {
+  private static Object listenerOrCause(CheckedItem item) {
+    return item.remedy()
+        .place()
+        .<Object>map(OpenPlace::listener)
+        .or(item::cause)
+        .orElseGet(() -> placeAndStep(item));
+  }
+
+  private static Stream<Group> grouped(List<CheckedItem> items, boolean merged) {
     return items.stream()
-        .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()))
+        .collect(
+            Collectors.groupingBy(
+                item -> merged ? listenerOrCause(item) : placeAndStep(item),
+                LinkedHashMap::new,
+                Collectors.toList()))
         .values()
         .stream()
-        .map(Group::new);
+        .map(same -> new Group(same, merged));
   }
 
   private static Set<Site> placesOf(Stream<CheckedItem> items) {

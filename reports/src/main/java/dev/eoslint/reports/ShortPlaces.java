@@ -2,7 +2,10 @@ package dev.eoslint.reports;
 
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.Folders;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Names places as briefly as the reader of a message can resolve them.
@@ -28,6 +31,20 @@ record ShortPlaces(Site home, List<Site> all) {
             && !areNamesakes(site, home)
             && all.stream().noneMatch(other -> areNamesakes(site, other));
     return (byName ? Folders.name(site.file()) : site.file()) + ":" + site.startLine();
+  }
+
+  /** Returns {@code File.java:31, 35, Other.java:7} for places in their order. */
+  String together(List<Site> sites) {
+    return sites.stream()
+        .collect(Collectors.groupingBy(Site::file, LinkedHashMap::new, Collectors.toList()))
+        .values()
+        .stream()
+        .flatMap(
+            same ->
+                Stream.concat(
+                    Stream.of(withFile(same.get(0))),
+                    same.stream().map(Site::startLine).distinct().skip(1).map(String::valueOf)))
+        .collect(Collectors.joining(", "));
   }
 
   private static boolean areNamesakes(Site one, Site other) {

@@ -1,6 +1,7 @@
 package dev.eoslint.reports;
 
 import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.source.FreeText;
 import dev.eoslint.analyzer.source.SourceFile;
@@ -44,6 +45,13 @@ final class Sources {
    */
   Optional<Excerpt> excerpt(Finding finding) {
     return text(finding.site().file()).map(text -> Excerpt.of(text, freeTextOf(text), finding));
+  }
+
+  /** Returns the unmasked line on which a place starts, which is not for printing. */
+  Optional<String> lineAt(Site place) {
+    return text(place.file())
+        .filter(text -> place.startLine() <= text.lineCount())
+        .map(text -> text.line(place.startLine()));
   }
 
   private List<FreeText> freeTextOf(SourceText current) {

@@ -30,14 +30,18 @@ final class SummaryLine {
    * @param elapsed how long the run took; omitted when empty
    */
   static String of(LintResult result, Optional<Duration> elapsed, Commands commands) {
-    return of(result, elapsed, commands, result.summary().failOn());
+    return of(result, MessageCounts.byCause(result), elapsed, commands, result.summary().failOn());
   }
 
-  /** Returns the summary of a module that has a failing level of its own. */
+  /** Returns the summary of a report with its own kind of messages, or its own failing level. */
   static String of(
-      LintResult result, Optional<Duration> elapsed, Commands commands, FailingLevel failOn) {
+      LintResult result,
+      MessageCounts counts,
+      Optional<Duration> elapsed,
+      Commands commands,
+      FailingLevel failOn) {
     StringBuilder line = new StringBuilder(analyzed(result, elapsed));
-    line.append(understood(result)).append('\n').append(outcome(result));
+    line.append(understood(result)).append('\n').append(outcome(result, counts));
     Severity minimum = result.summary().minimumSeverity();
     if (minimum == Severity.INFO) {
       line.append(underStrict(result.countLowered(), commands, failOn));
@@ -140,16 +144,13 @@ final class SummaryLine {
     return tenths / 10 + "." + tenths % 10;
   }
 
-  private static String outcome(LintResult result) {
+  private static String outcome(LintResult result, MessageCounts counts) {
     boolean allChecked =
         result.coverage().gaps().isEmpty() && result.coverage().mainChecks().unchecked().isEmpty();
     if (allChecked && !result.summary().usesKafka() && result.findings().isEmpty()) {
       return "Nothing here uses Kafka, so there was nothing to check.";
     }
-    List<String> parts = new ArrayList<>();
-    addCount(parts, result.count(Severity.ERROR), "error");
-    addCount(parts, result.count(Severity.WARNING), "warning");
-    addCount(parts, result.count(Severity.INFO), "info");
+    List<String> parts = new ArrayList<>(counts.phrases());
     KnownFindings known = result.known();
     int outside = result.owners().countOutside();
     if (parts.isEmpty()) {

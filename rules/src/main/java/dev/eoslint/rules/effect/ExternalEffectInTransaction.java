@@ -7,10 +7,13 @@ import dev.eoslint.analyzer.model.EvidentTransaction;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.FlowTrait;
 import dev.eoslint.analyzer.model.Grounds;
+import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionScope;
+import dev.eoslint.analyzer.rule.Advice;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.ListenerAdviser;
 import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
@@ -41,7 +44,7 @@ import java.util.stream.Stream;
     evidence = {EvidenceClass.UNKNOWN_CALL, EvidenceClass.CONDITION},
     tags = {"transactions", "effects", "idempotency"})
 @Needs(FlowTrait.TRANSACTION)
-public final class ExternalEffectInTransaction implements Rule {
+public final class ExternalEffectInTransaction implements Rule, ListenerAdviser {
 
   private static final TransactionalEffects EFFECTS =
       new TransactionalEffects(
@@ -51,6 +54,13 @@ public final class ExternalEffectInTransaction implements Rule {
       new TransactionalEffects(
           new RepeatedEffects(
               "in a transactional pipeline", "An abort has the record delivered again"));
+
+  @Override
+  @Internal
+  public Advice forDatabaseWrites(Flow listener, KafkaApplication application) {
+    return new InboxAdvice(new EventKey(Optional.of(listener), /* ofRecord= */ true), application)
+        .forListener();
+  }
 
   @Override
   public List<Problem> judge(KafkaApplication application) {

@@ -2,6 +2,8 @@ package dev.eoslint.analyzer.lint;
 
 import dev.eoslint.analyzer.lint.account.CheckedItem;
 import dev.eoslint.analyzer.lint.account.CheckedItem.Outcome;
+import dev.eoslint.analyzer.lint.account.ListenerPlaces;
+import dev.eoslint.analyzer.lint.account.ListenerPlaces.Use;
 import dev.eoslint.analyzer.lint.account.MainCheck;
 import dev.eoslint.analyzer.lint.account.MainCheckAccount;
 import dev.eoslint.analyzer.lint.account.SharedCause;
@@ -13,11 +15,13 @@ import dev.eoslint.analyzer.model.UnreadInput;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.Remedy;
 import dev.eoslint.analyzer.source.SourceTree;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,10 +34,14 @@ final class ItemSuppressions {
   private final List<String> rules;
   private final Map<CheckedItem, String> reasons = new LinkedHashMap<>();
 
+  /** The open items that belong to the review of a listener, each with its part in that. */
+  private final Map<CheckedItem, CheckedItem> reviewed;
+
   /** Finds the suppressions of the items that were not checked, and marks them as used. */
   ItemSuppressions(
       MainCheckAccount account,
       List<SharedCause> causes,
+      ListenerPlaces listeners,
       Suppressions suppressions,
       RuleCatalogue catalogue) {
     this.causes = causes;
@@ -41,7 +49,7 @@ final class ItemSuppressions {
     this.suppressions = suppressions;
     this.rules = catalogue.names();
     Map<String, List<Suppression>> byFile =
-        suppressions.all().stream().collect(Collectors.groupingBy(each -> each.site().file()));
+        ordinary().collect(Collectors.groupingBy(each -> each.site().file()));
     for (CheckedItem item : account.items()) {
       for (Suppression suppression : byFile.getOrDefault(item.site().file(), List.of())) {
         if (reaches(suppression, item.site())) {
@@ -50,10 +58,53 @@ final class ItemSuppressions {
       }
     }
     for (SharedCause cause : causes) {
-      suppressions.all().stream()
+      ordinary()
           .filter(suppression -> isAbout(cause, suppression))
           .forEach(suppression -> applyToAll(suppression, cause));
     }
+    List<Suppression> reviews =
+        suppressions.all().stream().filter(each -> each.places().isPresent()).toList();
+    Map<CheckedItem, List<Use>> open = new HashMap<>();
+    for (CheckedItem item : account.unchecked()) {
+      List<Use> left = applyReviews(reviews, item, listeners.usesOf(item.site()));
+      if (!reasons.containsKey(item)) {
+        open.put(item, left);
+      }
+    }
+    this.reviewed = listeners.underListeners(open);
+  }
+
+  /** Returns those that list no places. One that does accepts nothing else in its scope. */
+  private Stream<Suppression> ordinary() {
+    return suppressions.all().stream().filter(each -> each.places().isEmpty());
+  }
+
+  /**
+   * Accepts an item if it was reviewed for each listener that gets to it, by a comment at any of
+   * them, and returns the uses that were not.
+   */
+  private List<Use> applyReviews(List<Suppression> reviews, CheckedItem item, List<Use> uses) {
+    Set<String> marks = uses.stream().map(Use::mark).collect(Collectors.toSet());
+    List<Suppression> own =
+        reviews.stream()
+            .filter(
+                review ->
+                    review.rules().stream().anyMatch(name -> name.accepts(MainCheckAccount.RULE)))
+            .filter(review -> uses.stream().anyMatch(use -> reaches(review, use.listener())))
+            .filter(review -> !Collections.disjoint(review.places().orElseThrow(), marks))
+            .toList();
+    own.forEach(
+        review ->
+            review.rules().stream()
+                .filter(name -> name.accepts(MainCheckAccount.RULE))
+                .forEach(suppressions::markUsed));
+    List<Suppression> valid =
+        own.stream().filter(review -> !SuppressionWithoutReason.lacksReason(review)).toList();
+    valid.forEach(review -> review.places().orElseThrow().forEach(marks::remove));
+    if (marks.isEmpty() && !valid.isEmpty()) {
+      reasons.putIfAbsent(item, valid.get(0).ownWords());
+    }
+    return uses.stream().filter(use -> marks.contains(use.mark())).toList();
   }
 
   /**
@@ -119,7 +170,10 @@ final class ItemSuppressions {
   /** Adds a finding for each place that was not checked. It is suppressed if all its items are. */
   void reportUnchecked(RuleRunner runner, SourceTree sources) {
     List<CheckedItem> open =
-        account.unchecked().stream().filter(item -> !reasons.containsKey(item)).toList();
+        account.unchecked().stream()
+            .filter(item -> !reasons.containsKey(item))
+            .map(item -> reviewed.getOrDefault(item, item))
+            .toList();
     Map<Site, String> silenced = new HashMap<>();
     reasons.forEach((item, reason) -> silenced.putIfAbsent(item.site(), reason));
     open.forEach(item -> silenced.remove(item.site()));
@@ -140,7 +194,11 @@ final class ItemSuppressions {
     Map<Finding, String> closed = new HashMap<>();
     suppressions.suppressed().forEach(each -> closed.put(each.finding(), sentence(each.reason())));
     return account
-        .map(item -> reasons.containsKey(item) ? item.accepted(sentence(reasons.get(item))) : item)
+        .map(
+            item ->
+                reasons.containsKey(item)
+                    ? item.accepted(sentence(reasons.get(item)))
+                    : reviewed.getOrDefault(item, item))
         .restrictedTo(selected, sites, unchecked)
         .closing(closed);
   }

@@ -25,6 +25,7 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.guarantee.PipelineVerdict;
 import dev.eoslint.analyzer.project.Project;
 import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.rule.ListenerAdviser;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleDescription;
 import dev.eoslint.analyzer.rule.Severity;
@@ -215,7 +216,7 @@ final class LintRun {
                   .toList());
     }
     SuppressionStep.Result silenced =
-        new SuppressionStep(catalogue, runner, sources, read)
+        new SuppressionStep(catalogue, runner, sources, read, adviser())
             .run(
                 judged,
                 mainChecks(
@@ -259,6 +260,13 @@ final class LintRun {
         Fixes.of(read.application(), sources, runner.problems(), open),
         mistakes,
         owners.withOutside(repeatedMistakes.fold(outside, mistakes)));
+  }
+
+  private Optional<ListenerAdviser> adviser() {
+    return rules.values().stream()
+        .filter(ListenerAdviser.class::isInstance)
+        .map(ListenerAdviser.class::cast)
+        .findFirst();
   }
 
   private FindingOwners owners(

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.lint;
 
 import dev.eoslint.analyzer.lint.account.CheckedItem;
 import dev.eoslint.analyzer.lint.account.MainCheckAccount;
+import dev.eoslint.analyzer.lint.account.Sentences;
 import dev.eoslint.analyzer.lint.account.SharedCause;
 import dev.eoslint.analyzer.lint.account.UncheckedPlace;
 import dev.eoslint.analyzer.rule.Confidence;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,7 +32,6 @@ final class NotChecked {
 
   private static final int MOST_SENTENCES = 2;
   private static final int LONGEST_FIX = 240;
-  private static final Pattern SENTENCE_BREAK = Pattern.compile("(?<=\\.) (?=\\p{Lu})");
 
   private NotChecked() {}
 
@@ -68,15 +67,16 @@ final class NotChecked {
   /** Returns the problem of a place. The advice that does not fit into its fix ends its why. */
   private static Problem problem(UncheckedPlace place, Optional<AcceptingComment> comment) {
     Problem bare = Problem.at(place.site(), place.unknown()).withWhy(place.reason());
-    Problem problem = place.remedy().cause().map(bare::printedUnder).orElse(bare);
+    Problem caused = place.remedy().cause().map(bare::printedUnder).orElse(bare);
+    Problem problem = place.remedy().place().map(caused::reviewedAs).orElse(caused);
     Optional<Remedy.Snippet> code = place.remedy().snippet();
     if (code.isEmpty() && comment.isPresent()) {
       String fix = place.step() + " " + comment.get().introduction();
-      if (fits(sentencesOf(fix))) {
+      if (fits(Sentences.of(fix))) {
         return problem.withFix(fix).withSnippet(comment.get().code());
       }
     }
-    List<String> steps = sentencesOf(place.step());
+    List<String> steps = Sentences.of(place.step());
     List<String> advice = new ArrayList<>(steps);
     advice.add(
         comment
@@ -93,10 +93,6 @@ final class NotChecked {
         .withWhy(
             Stream.concat(Stream.of(place.reason()), advice.stream().skip(inFix))
                 .collect(Collectors.joining(" ")));
-  }
-
-  private static List<String> sentencesOf(String text) {
-    return SENTENCE_BREAK.splitAsStream(text).distinct().toList();
   }
 
   private static boolean fits(List<String> sentences) {

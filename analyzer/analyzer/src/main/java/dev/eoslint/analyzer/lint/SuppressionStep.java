@@ -3,16 +3,20 @@ package dev.eoslint.analyzer.lint;
 import dev.eoslint.analyzer.analysis.ReadApplication;
 import dev.eoslint.analyzer.kotlin.KotlinText;
 import dev.eoslint.analyzer.lint.account.CheckedItem;
+import dev.eoslint.analyzer.lint.account.ListenerPlaces;
 import dev.eoslint.analyzer.lint.account.MainCheckAccount;
 import dev.eoslint.analyzer.lint.account.SharedCause;
 import dev.eoslint.analyzer.lint.suppression.SuppressionReader;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.UnreadInput;
 import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.rule.ListenerAdviser;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.SourceTree;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -21,7 +25,11 @@ import java.util.stream.Stream;
 
 /** Reads the suppressions of a run, applies them, and runs the rules on them. */
 record SuppressionStep(
-    RuleCatalogue catalogue, RuleRunner runner, SourceTree sources, ReadApplication read) {
+    RuleCatalogue catalogue,
+    RuleRunner runner,
+    SourceTree sources,
+    ReadApplication read,
+    Optional<ListenerAdviser> adviser) {
   record Result(Suppressions findings, ItemSuppressions items) {}
 
   /**
@@ -31,6 +39,7 @@ record SuppressionStep(
    */
   Result run(List<Finding> judged, MainCheckAccount account, boolean allRead) {
     List<SharedCause> causes = account.surveyed() ? SharedCause.allIn(read) : List.of();
+    ListenerPlaces listeners = ListenerPlaces.of(account.unchecked(), read, sources, adviser);
     Set<String> files =
         Stream.of(
                 judged.stream().map(Finding::site),
@@ -38,11 +47,13 @@ record SuppressionStep(
                 causes.stream().flatMap(cause -> cause.uses().stream()).map(UnreadInput::origin))
             .flatMap(Function.identity())
             .map(Site::file)
-            .collect(Collectors.toSet());
+            .collect(Collectors.toCollection(HashSet::new));
+    listeners.files().forEach(files::add);
     Suppressions suppressions =
         new Suppressions(new SuppressionReader(sources).read(files), catalogue);
     suppressions.divide(judged);
-    ItemSuppressions items = new ItemSuppressions(account, causes, suppressions, catalogue);
+    ItemSuppressions items =
+        new ItemSuppressions(account, causes, listeners, suppressions, catalogue);
     items.reportUnchecked(runner, sources);
     suppressions.divide(
         runner.findings(SuppressionWithoutReason.class, SuppressionWithoutReason.in(suppressions)));

@@ -36,7 +36,7 @@ final class SuppressionWithoutReason {
 
   static boolean lacksReason(Suppression suppression) {
     return suppression.form() == Suppression.Form.COMMENT
-        && PLACEHOLDER.matcher(suppression.reason()).matches();
+        && PLACEHOLDER.matcher(suppression.ownWords()).matches();
   }
 
   private static Problem problem(Suppression suppression) {

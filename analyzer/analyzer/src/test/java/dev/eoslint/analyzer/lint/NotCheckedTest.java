@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.analyzer.lint.account.CheckedItem;
 import dev.eoslint.analyzer.lint.account.CheckedItem.Outcome;
+import dev.eoslint.analyzer.lint.account.ListenerPlaces;
 import dev.eoslint.analyzer.lint.account.MainCheck;
 import dev.eoslint.analyzer.lint.account.MainCheckAccount;
 import dev.eoslint.analyzer.lint.suppression.SuppressionReader;
@@ -66,6 +67,7 @@ final class NotCheckedTest {
         new ItemSuppressions(
             new MainCheckAccount(true, List.of(item(file, line == 0 ? 0 : line + 1))),
             List.of(),
+            ListenerPlaces.NONE,
             new Suppressions(
                 new SuppressionReader(write(file, lines)).read(List.of(file)), catalogue),
             catalogue);

@@ -63,6 +63,11 @@ public final class Advice {
     return text;
   }
 
+  /** Returns its text and code as one way to settle a listener. */
+  public OpenPlace.WayOut asWayOut() {
+    return new OpenPlace.WayOut(text, snippet);
+  }
+
   /** Returns this advice with a snippet other than Java, such as an entry of the settings. */
   public Advice showing(Optional<Remedy.Snippet> entry) {
     return new Advice(text, entry, cause);

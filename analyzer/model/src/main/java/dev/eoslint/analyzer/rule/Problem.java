@@ -367,7 +367,8 @@ public record Problem(
   /** Returns this problem with its fix as code. */
   @Internal
   public Problem withSnippet(Remedy.Snippet code) {
-    return with(copy -> copy.remedy = new Remedy(Optional.of(code), remedy.cause()));
+    return with(
+        copy -> copy.remedy = new Remedy(Optional.of(code), remedy.cause(), remedy.place()));
   }
 
   /**
@@ -376,7 +377,14 @@ public record Problem(
    */
   @Internal
   public Problem printedUnder(Remedy.Cause cause) {
-    return with(copy -> copy.remedy = new Remedy(remedy.snippet(), Optional.of(cause)));
+    return with(
+        copy -> copy.remedy = new Remedy(remedy.snippet(), Optional.of(cause), remedy.place()));
+  }
+
+  /** Returns this problem as a part of the review of a listener. */
+  @Internal
+  public Problem reviewedAs(OpenPlace place) {
+    return with(copy -> copy.remedy = remedy.at(place));
   }
 
   private Problem with(Consumer<MutableCopy> change) {

@@ -14,10 +14,21 @@ import java.util.stream.Collectors;
  * @param snippet the fix as code; empty if the text says it all
  * @param cause what it shares with the findings that the same change settles, which reports for
  *     people print as one message
+ * @param place its part in the review of a listener, which takes the place of the cause there
  */
 @Internal
-public record Remedy(Optional<Snippet> snippet, Optional<Cause> cause) {
+public record Remedy(Optional<Snippet> snippet, Optional<Cause> cause, Optional<OpenPlace> place) {
   public static final Remedy NONE = new Remedy(Optional.empty(), Optional.empty());
+
+  /** Creates a remedy that is no part of a listener's review. */
+  public Remedy(Optional<Snippet> snippet, Optional<Cause> cause) {
+    this(snippet, cause, Optional.empty());
+  }
+
+  /** Returns this remedy as a part of a listener's review. */
+  public Remedy at(OpenPlace open) {
+    return new Remedy(snippet, cause, Optional.of(open));
+  }
 
   /**
    * Code to paste, with a name in angle brackets where only the user knows the value.
@@ -33,6 +44,11 @@ public record Remedy(Optional<Snippet> snippet, Optional<Cause> cause) {
 
     Snippet calling(Optional<InboxClass> type) {
       return new Snippet(language, text, type);
+    }
+
+    Snippet mapLines(UnaryOperator<String> change) {
+      return new Snippet(
+          language, text.lines().map(change).collect(Collectors.joining("\n")), inbox);
     }
 
     public static Snippet java(String text) {
@@ -51,12 +67,8 @@ public record Remedy(Optional<Snippet> snippet, Optional<Cause> cause) {
   /** Returns this remedy with each line of its texts changed, as for masking secrets. */
   public Remedy mapTexts(UnaryOperator<String> change) {
     return new Remedy(
-        snippet.map(
-            code ->
-                new Snippet(
-                    code.language,
-                    code.text.lines().map(change).collect(Collectors.joining("\n")),
-                    code.inbox)),
-        cause.map(shared -> new Cause(shared.site, change.apply(shared.message))));
+        snippet.map(code -> code.mapLines(change)),
+        cause.map(shared -> new Cause(shared.site, change.apply(shared.message))),
+        place.map(open -> open.mapTexts(change)));
   }
 }

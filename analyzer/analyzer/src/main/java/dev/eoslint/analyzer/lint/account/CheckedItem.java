@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.lint.account;
 import dev.eoslint.analyzer.model.PassGrounds;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.rule.OpenPlace;
 import dev.eoslint.analyzer.rule.Remedy;
 import java.util.List;
 import java.util.Locale;
@@ -98,6 +99,10 @@ public record CheckedItem(
   CheckedItem reworded(String otherReason, String otherStep, Remedy other) {
     return new CheckedItem(
         check, site, outcome, otherReason, otherStep, setAside, findings, grounds, other);
+  }
+
+  CheckedItem reviewedAs(OpenPlace place) {
+    return reworded(reason, step, remedy.at(place));
   }
 
   CheckedItem withFindings(List<Finding> others) {

@@ -48,7 +48,7 @@ public record UncheckedPlace(List<CheckedItem> items) {
     return joined(CheckedItem::step);
   }
 
-  /** Returns the first snippet, and the cause if all items share it. */
+  /** Returns the first snippet, the cause if all items share it, and its part in a review. */
   public Remedy remedy() {
     return new Remedy(
         items.stream().flatMap(item -> item.remedy().snippet().stream()).findFirst(),
@@ -56,7 +56,8 @@ public record UncheckedPlace(List<CheckedItem> items) {
             .get(0)
             .cause()
             .filter(
-                cause -> items.stream().allMatch(item -> item.cause().equals(Optional.of(cause)))));
+                cause -> items.stream().allMatch(item -> item.cause().equals(Optional.of(cause)))),
+        items.get(0).remedy().place());
   }
 
   private String joined(Function<CheckedItem, String> text) {

@@ -22,6 +22,11 @@ public record Suppression(Site site, List<RuleName> rules, String reason, Form f
   /** What users write before a reason that holds for all places with the same cause. */
   public static final String ALL_USES = "all uses:";
 
+  /** What a reason at a listener starts with, around the marks of the places that were reviewed. */
+  public static final String PLACES = "places(%s):";
+
+  private static final Pattern FOR_PLACES = Pattern.compile("places\\(([0-9a-z, ]*+)\\):(.*)");
+
   private static final Pattern FOR_ALL_USES = Pattern.compile(ALL_USES + "(.*)");
 
   /** How a suppression is written. */
@@ -50,6 +55,19 @@ public record Suppression(Site site, List<RuleName> rules, String reason, Form f
     return Optional.of(FOR_ALL_USES.matcher(reason))
         .filter(Matcher::matches)
         .map(words -> words.group(1));
+  }
+
+  /** Returns the marks of the places that it lists; empty if it is an ordinary suppression. */
+  public Optional<List<String>> places() {
+    return Optional.of(FOR_PLACES.matcher(reason))
+        .filter(Matcher::matches)
+        .map(words -> List.of(words.group(1).split("[, ]+")));
+  }
+
+  /** Returns the reason without a list of places. */
+  public String ownWords() {
+    Matcher words = FOR_PLACES.matcher(reason);
+    return words.matches() ? words.group(2).strip() : reason;
   }
 
   /** Returns this suppression with the rules that each of its names stands for. */

@@ -1,0 +1,182 @@
+package dev.eoslint.analyzer.lint.account;
+
+import dev.eoslint.analyzer.analysis.ReadApplication;
+import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.EffectKind;
+import dev.eoslint.analyzer.model.EntityChange;
+import dev.eoslint.analyzer.model.FailureDomain;
+import dev.eoslint.analyzer.model.Flow;
+import dev.eoslint.analyzer.model.Internal;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.rule.ListenerAdviser;
+import dev.eoslint.analyzer.rule.OpenPlace;
+import dev.eoslint.analyzer.rule.OpenPlace.WayOut;
+import dev.eoslint.analyzer.rule.OpenPlace.Work;
+import dev.eoslint.analyzer.rule.Remedy;
+import dev.eoslint.analyzer.source.SourceTree;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Assigns the calls that were not checked to the transactional listeners that get to them. A team
+ * reviews a listener, and not its single writes.
+ */
+@Internal
+public final class ListenerPlaces {
+  /** A cause of this many listeners is one question about that cause. */
+  private static final int MANY_LISTENERS = 3;
+
+  /**
+   * That one listener gets to a place.
+   *
+   * @param mark names the pair in a comment that accepts it
+   */
+  public record Use(Site listener, String name, String mark) {}
+
+  /** Has no listener. */
+  public static final ListenerPlaces NONE = new ListenerPlaces(Map.of(), Map.of(), Map.of());
+
+  private final Map<Site, List<Use>> uses;
+  private final Map<Site, Work> work;
+  private final Map<Site, WayOut> cures;
+
+  private ListenerPlaces(Map<Site, List<Use>> uses, Map<Site, Work> work, Map<Site, WayOut> cures) {
+    this.cures = cures;
+    this.uses = uses;
+    this.work = work;
+  }
+
+  /** Returns the places of the items that were not checked, before any is suppressed. */
+  public static ListenerPlaces of(
+      List<CheckedItem> unchecked,
+      ReadApplication read,
+      SourceTree sources,
+      Optional<ListenerAdviser> adviser) {
+    if (unchecked.isEmpty()) {
+      return NONE;
+    }
+    Map<Site, List<Use>> uses = new TreeMap<>();
+    List<Flow> listeners =
+        read.application().flows().stream()
+            .filter(flow -> flow.isTransactional() && flow.origin().kind() != Flow.Kind.PRODUCER)
+            .filter(flow -> flow.entry().isInCode() && flow.entry().library().isEmpty())
+            .sorted(Comparator.comparing(Flow::entry).thenComparing(flow -> flow.origin().name()))
+            .toList();
+    PlaceMarks marks = new PlaceMarks(sources);
+    for (UncheckedPlace place : UncheckedPlace.of(unchecked)) {
+      Site site = place.site();
+      if (place.items().stream().allMatch(item -> item.check() == MainCheck.EFFECTS)) {
+        Map<Site, String> names = new TreeMap<>();
+        listeners.stream()
+            .filter(flow -> getsTo(site, flow))
+            .forEach(flow -> names.putIfAbsent(flow.entry(), flow.origin().name()));
+        uses.put(
+            site,
+            names.entrySet().stream()
+                .map(
+                    each ->
+                        new Use(each.getKey(), each.getValue(), marks.next(site, each.getValue())))
+                .toList());
+      }
+    }
+    Map<Site, WayOut> cures = new HashMap<>();
+    for (Flow flow : listeners) {
+      adviser.ifPresent(
+          rule ->
+              cures.computeIfAbsent(
+                  flow.entry(),
+                  first -> rule.forDatabaseWrites(flow, read.application()).asWayOut()));
+    }
+    return new ListenerPlaces(uses, workIn(read), cures);
+  }
+
+  private static Map<Site, Work> workIn(ReadApplication read) {
+    Map<Site, Work> work = new HashMap<>();
+    TransactionEffects.byBegin(read.application()).values().stream()
+        .flatMap(List::stream)
+        .forEach(effect -> work.putIfAbsent(CallItems.inOwnCode(effect), workOf(effect)));
+    read.application().protocol().evident().entityChanges().stream()
+        .map(EntityChange::site)
+        .forEach(change -> work.putIfAbsent(change, Work.DATABASE_WRITE));
+    return work;
+  }
+
+  private static boolean getsTo(Site place, Flow flow) {
+    return flow.entry().equals(place)
+        || flow.origin().declaration().contains(place)
+        || flow.reached().stream().anyMatch(code -> code.contains(place))
+        || flow.effects().stream()
+            .anyMatch(each -> CallItems.inOwnCode(each.effect()).equals(place));
+  }
+
+  private static Work workOf(Effect effect) {
+    FailureDomain domain = effect.kind().domain();
+    if (effect.kind() == EffectKind.REMOTE_CALL && effect.basis() != Effect.Basis.CODE) {
+      return Work.UNKNOWN;
+    } else if (domain == FailureDomain.RELATIONAL_DATABASE) {
+      return Work.DATABASE_WRITE;
+    }
+    return domain == FailureDomain.REMOTE_SERVICE || domain == FailureDomain.MESSAGE_BROKER
+        ? Work.REQUEST
+        : Work.OTHER_WRITE;
+  }
+
+  /** Returns the listeners that get to a place, in their order; none if it is no such call. */
+  public List<Use> usesOf(Site place) {
+    return uses.getOrDefault(place, List.of());
+  }
+
+  /** Returns the files in which a comment can accept a place. */
+  public Stream<String> files() {
+    return uses.values().stream().flatMap(List::stream).map(use -> use.listener().file());
+  }
+
+  /**
+   * Returns each item as a part of its first listener's review, but for those whose cause many
+   * listeners share.
+   *
+   * @param open the uses of each item that no comment has accepted
+   */
+  public Map<CheckedItem, CheckedItem> underListeners(Map<CheckedItem, List<Use>> open) {
+    Map<Remedy.Cause, Set<Site>> byCause = new HashMap<>();
+    open.forEach(
+        (item, own) ->
+            item.cause()
+                .ifPresent(
+                    cause ->
+                        own.forEach(
+                            use ->
+                                byCause
+                                    .computeIfAbsent(cause, first -> new HashSet<>())
+                                    .add(use.listener()))));
+    Map<CheckedItem, CheckedItem> reviewed = new HashMap<>();
+    open.forEach(
+        (item, own) -> {
+          int sharing = item.cause().map(byCause::get).map(Set::size).orElse(0);
+          if (!own.isEmpty() && sharing < MANY_LISTENERS) {
+            reviewed.put(item, item.reviewedAs(placeOf(item, own)));
+          }
+        });
+    return reviewed;
+  }
+
+  private OpenPlace placeOf(CheckedItem item, List<Use> own) {
+    Work kind = work.getOrDefault(item.site(), Work.UNKNOWN);
+    return new OpenPlace(
+        own.get(0).listener(),
+        own.stream().map(Use::name).toList(),
+        kind,
+        Sentences.of(item.reason()).get(0),
+        own.stream().map(Use::mark).toList(),
+        kind == Work.DATABASE_WRITE
+            ? Optional.ofNullable(cures.get(own.get(0).listener()))
+            : Optional.empty());
+  }
+}

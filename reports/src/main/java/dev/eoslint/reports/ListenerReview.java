@@ -1,0 +1,116 @@
+package dev.eoslint.reports;
+
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
+
+import dev.eoslint.analyzer.lint.account.MainCheckAccount;
+import dev.eoslint.analyzer.lint.suppression.Suppression;
+import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.rule.OpenPlace;
+import dev.eoslint.analyzer.rule.OpenPlace.WayOut;
+import dev.eoslint.analyzer.rule.OpenPlace.Work;
+import dev.eoslint.analyzer.rule.Remedy;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The one question about the calls of a listener that were not checked: is it safe to retry? It is
+ * worded from the calls that are left, since the baseline may have accepted others.
+ */
+record ListenerReview(List<Call> calls) {
+
+  record Call(Site site, OpenPlace place) {
+    /** Returns the call of a finding or item; empty if that is no part of a review. */
+    static Optional<Call> of(Site site, Remedy remedy) {
+      return remedy.place().map(place -> new Call(site, place));
+    }
+  }
+
+  /** Returns the review of these calls; empty if there are none. */
+  static Optional<ListenerReview> of(List<Call> calls) {
+    return calls.isEmpty() ? Optional.empty() : Optional.of(new ListenerReview(calls));
+  }
+
+  Remedy.Cause heading() {
+    OpenPlace first = calls.get(0).place();
+    List<String> counts =
+        calls.stream()
+            .collect(groupingBy(call -> call.place().work(), TreeMap::new, counting()))
+            .entrySet()
+            .stream()
+            .map(each -> Wording.counted(each.getValue(), nounOf(each.getKey())))
+            .toList();
+    int last = counts.size() - 1;
+    return new Remedy.Cause(
+        first.listener(),
+        "'%s' may not be safe to retry: %s %s not checked."
+            .formatted(
+                first.listeners().get(0),
+                (last == 0 ? "" : String.join(", ", counts.subList(0, last)) + " and ")
+                    + counts.get(last),
+                calls.size() == 1 ? "was" : "were"));
+  }
+
+  private static String nounOf(Work work) {
+    return switch (work) {
+      case DATABASE_WRITE -> "database write";
+      case OTHER_WRITE -> "non-SQL write";
+      case REQUEST -> "request";
+      case UNKNOWN -> "call";
+    };
+  }
+
+  /** Returns every place with its reason. Those with the same reason share a line. */
+  List<String> lines() {
+    ShortPlaces names = new ShortPlaces(heading().site(), calls.stream().map(Call::site).toList());
+    return calls.stream()
+        .collect(
+            groupingBy(ListenerReview::reasonOf, LinkedHashMap::new, mapping(Call::site, toList())))
+        .entrySet()
+        .stream()
+        .map(each -> names.together(each.getValue()) + ": " + each.getKey())
+        .toList();
+  }
+
+  private static String reasonOf(Call call) {
+    List<String> listeners = call.place().listeners();
+    List<String> others = listeners.subList(1, listeners.size());
+    return others.isEmpty()
+        ? call.place().reason()
+        : "%s Also run by %s.".formatted(call.place().reason(), String.join(", ", others));
+  }
+
+  /** Returns how to make the calls safe, and then how to accept them. */
+  List<WayOut> waysOut() {
+    List<WayOut> ways = new ArrayList<>();
+    calls.stream().flatMap(call -> call.place().cure().stream()).findFirst().ifPresent(ways::add);
+    if (calls.stream().anyMatch(call -> call.place().work() == Work.REQUEST)) {
+      ways.add(
+          new WayOut(
+              "Give each request a key from the record, if its receiver drops repeats by one.",
+              Optional.empty()));
+    }
+    String comment =
+        "// eoslint:ignore[%s] %s <reason>"
+            .formatted(
+                MainCheckAccount.RULE,
+                Suppression.PLACES.formatted(
+                    calls.stream()
+                        .flatMap(call -> call.place().marks().stream())
+                        .collect(joining(","))));
+    ways.add(
+        new WayOut(
+            "%s that a retry does no harm at these places, and accept them with this comment above line %s."
+                .formatted(
+                    ways.isEmpty() ? "Check" : "Or, for what is left, check",
+                    heading().site().startLine()),
+            Optional.of(Remedy.Snippet.java(comment))));
+    return ways;
+  }
+}
