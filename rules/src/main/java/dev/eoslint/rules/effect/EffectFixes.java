@@ -12,7 +12,6 @@ import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.rule.Advice;
 import dev.eoslint.analyzer.rule.SettingsEntry;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -142,13 +141,15 @@ public record EffectFixes(KafkaApplication application, boolean commitsOffsets) 
     return Advice.of(
             "Pass an 'idempotencyKey' that the receiver deduplicates on, or declare the call in .eoslint.yml if a repeat is safe. "
                 + choice)
-        .showing(Optional.of(SettingsEntry.snippetOf(call)));
+        .showing(SettingsEntry.snippetOf(call));
   }
 
   /** Returns the fix for a statement or script that may well be safe to repeat already. */
   static Advice ofUnreadWrite(Effect write) {
     return Advice.of(
-            "Make sure that a repeat changes nothing, and then declare the call under 'effects' in .eoslint.yml.")
-        .showing(Optional.of(SettingsEntry.snippetOf(write)));
+            SettingsEntry.methodOf(write).isPresent()
+                ? "Make sure that a repeat changes nothing, and then declare the call under 'effects' in .eoslint.yml."
+                : "Make sure that a repeat changes nothing. Then give the call a method of its own, and declare that under 'effects' in .eoslint.yml.")
+        .showing(SettingsEntry.snippetOf(write));
   }
 }

@@ -31,7 +31,7 @@ record InboxAdvice(EventKey key, KafkaApplication application) {
     if (write.hasDuplicateCheck() && commitsAroundCall()) {
       return Advice.of(
               "Make this write in the transaction that stores the record as processed. If a repeat is safe, as for a count of attempts, declare that in .eoslint.yml.")
-          .showing(Optional.of(SettingsEntry.snippetOf(write)));
+          .showing(SettingsEntry.snippetOf(write));
     }
     return forListener().under(key.cause("has no duplicate check that covers its database writes"));
   }

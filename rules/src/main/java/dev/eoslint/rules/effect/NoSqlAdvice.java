@@ -28,7 +28,7 @@ record NoSqlAdvice(EventKey key, Effect write) {
     if (call().filter(FixContext.Call::expires).isPresent()) {
       return Advice.of(
               "The second entry expires by itself, so declare the call under 'effects' in .eoslint.yml if it does no harm until then.")
-          .showing(Optional.of(SettingsEntry.snippetOf(write)));
+          .showing(SettingsEntry.snippetOf(write));
     }
     String text =
         "Store it under the %s id, and only create it if it is absent.".formatted(key.subject());

@@ -6,14 +6,14 @@ import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.Site;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -30,12 +30,16 @@ final class EffectDeclarations {
   private static final List<String> KEYS =
       List.of("adds", "keyArgument", "keys", "kind", "reads", "remembers", "repeats", "type");
 
-  private final BiConsumer<Site, String> complaints;
-  private final Map<Integer, Item> items = new TreeMap<>();
+  private final SettingsSyntax syntax;
+  private final Map<Position, Item> items = new LinkedHashMap<>();
+
+  /** Where an item is: the file may have the key {@code effects} several times. */
+  private record Position(int lineOfList, int index) {}
 
   /** One class, as far as it is read. */
   private static final class Item {
     private final Site site;
+    private final Set<String> properties = new HashSet<>();
     private final Map<String, Set<String>> methods = new HashMap<>();
     private final Set<String> keys = new LinkedHashSet<>();
     private Optional<String> type = Optional.empty();
@@ -50,15 +54,29 @@ final class EffectDeclarations {
     private Set<String> methods(String property) {
       return methods.getOrDefault(property, Set.of());
     }
+
+    /** Returns the methods of which another item says something else. */
+    private Stream<String> contradictedBy(Item other) {
+      boolean addsAlike = kind.equals(other.kind) && key.equals(other.key);
+      return METHODS.stream()
+          .filter(property -> type.equals(other.type))
+          .flatMap(
+              property ->
+                  methods(property).stream()
+                      .filter(
+                          method ->
+                              other.methods(property).contains(method)
+                                  ? property.equals("adds") && !addsAlike
+                                  : other.lists(method)));
+    }
+
+    private boolean lists(String method) {
+      return methods.values().stream().anyMatch(names -> names.contains(method));
+    }
   }
 
-  /**
-   * Creates a reader.
-   *
-   * @param complaints takes what is wrong, with its place
-   */
-  EffectDeclarations(BiConsumer<Site, String> complaints) {
-    this.complaints = complaints;
+  EffectDeclarations(SettingsSyntax syntax) {
+    this.syntax = syntax;
   }
 
   /**
@@ -69,14 +87,21 @@ final class EffectDeclarations {
   void read(String rest, ConfigEntry entry) {
     Matcher matcher = ITEM.matcher(rest);
     if (!matcher.matches() || matcher.group(2) == null) {
-      complaints.accept(
+      syntax.complain(
           entry.keySite(), "'effects' takes a list of classes, each with 'type' and 'kind'.");
       return;
     }
     Item item =
         items.computeIfAbsent(
-            Integer.parseInt(matcher.group(1)), index -> new Item(entry.keySite()));
-    property(matcher.group(2), entry, item);
+            new Position(
+                syntax.siteOfName("effects", entry).startLine(),
+                Integer.parseInt(matcher.group(1))),
+            position -> new Item(entry.keySite()));
+    if (item.properties.add(matcher.group(2))) {
+      property(matcher.group(2), entry, item);
+    } else {
+      complain(entry.keySite(), "'%s' is set twice.".formatted(entry.key()), item);
+    }
   }
 
   private void property(String property, ConfigEntry entry, Item item) {
@@ -113,7 +138,7 @@ final class EffectDeclarations {
     String method = entry.value();
     if (!IDENTIFIER.matcher(method).matches()) {
       complain(entry.valueSite(), "'%s' is not the name of a method.".formatted(method), item);
-    } else if (METHODS.stream().anyMatch(other -> item.methods(other).contains(method))) {
+    } else if (item.lists(method)) {
       complain(entry.valueSite(), "The method '%s' is listed twice.".formatted(method), item);
     } else {
       item.methods.computeIfAbsent(property, fresh -> new LinkedHashSet<>()).add(method);
@@ -146,13 +171,19 @@ final class EffectDeclarations {
   /** Returns what was read; what is incomplete is complained about. */
   List<DeclaredClient> clients() {
     List<DeclaredClient> clients = new ArrayList<>();
-    Set<String> types = new LinkedHashSet<>();
+    List<Item> earlier = new ArrayList<>();
     for (Item item : items.values()) {
       if (!item.flawed && isComplete(item)) {
         String type = item.type.orElseThrow();
-        if (!types.add(type)) {
-          complaints.accept(item.site, "The class '%s' is described twice.".formatted(type));
-        }
+        earlier.stream()
+            .flatMap(item::contradictedBy)
+            .forEach(
+                method ->
+                    syntax.complain(
+                        item.site,
+                        "An earlier entry says something else of '%s.%s'."
+                            .formatted(type, method)));
+        earlier.add(item);
         clients.add(
             new DeclaredClient(
                 type,
@@ -170,10 +201,10 @@ final class EffectDeclarations {
 
   private boolean isComplete(Item item) {
     if (item.type.isEmpty() || item.kind.isEmpty()) {
-      complaints.accept(item.site, "An effect needs 'type' and 'kind'.");
+      syntax.complain(item.site, "An effect needs 'type' and 'kind'.");
       return false;
     } else if (item.methods.isEmpty() && item.keys.isEmpty()) {
-      complaints.accept(
+      syntax.complain(
           item.site, "An effect needs methods: 'adds', 'repeats', 'reads' or 'remembers'.");
       return false;
     }
@@ -182,6 +213,6 @@ final class EffectDeclarations {
 
   private void complain(Site site, String message, Item item) {
     item.flawed = true;
-    complaints.accept(site, message);
+    syntax.complain(site, message);
   }
 }

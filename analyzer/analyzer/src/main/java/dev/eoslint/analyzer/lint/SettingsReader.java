@@ -30,7 +30,7 @@ final class SettingsReader {
 
   SettingsReader(SourceText text, RuleCatalogue catalogue) {
     this.syntax = new SettingsSyntax(text);
-    this.clients = new EffectDeclarations(syntax::complain);
+    this.clients = new EffectDeclarations(syntax);
     this.rules = new RuleSettings(syntax, catalogue);
     this.runtime = new RuntimeSettings(syntax);
   }
@@ -38,7 +38,11 @@ final class SettingsReader {
   LintSettings read(List<ConfigEntry> entries) throws SettingsException {
     Set<String> seen = new HashSet<>();
     for (ConfigEntry entry : entries) {
-      if (!seen.add(entry.key())) {
+      // Each suggested entry comes with the key of its list, so those lists add up.
+      boolean isEffect =
+          SettingKey.of(SettingsSyntax.firstName(entry.key()))
+              .equals(Optional.of(SettingKey.EFFECTS));
+      if (!isEffect && !seen.add(entry.key())) {
         syntax.complain(entry.keySite(), "'%s' is set twice.".formatted(entry.key()));
       } else if (!entry.key().isEmpty() || !SettingsSyntax.isNothing(entry)) {
         read(entry);

@@ -133,8 +133,11 @@ final class SettingsFileTest {
         "effects:|  - type: a.Gateway|    kind: payment ~ 2:5: An effect needs methods: 'adds',"
             + " 'repeats', 'reads' or 'remembers'.",
         "effects:|  - type: a.Gateway|    adds: [pay] ~ 2:5: An effect needs 'type' and 'kind'.",
-        "effects:|  - {type: a.B, kind: mail, adds: [b]}|  - {type: a.B, kind: mail, adds: [c]} ~"
-            + " 3:6: The class 'a.B' is described twice."
+        "effects:|  - {type: a.B, kind: mail, adds: [b]}|  - {type: a.B, kind: mail, reads: [b]} ~"
+            + " 3:6: An earlier entry says something else of 'a.B.b'.",
+        "effects: [{type: a.B, kind: mail, adds: [b]}]|effects: [{type: a.B, kind: file, adds: [b]}] ~"
+            + " 2:12: An earlier entry says something else of 'a.B.b'.",
+        "effects:|  - {type: a.B, type: a.C, kind: mail, adds: [b]} ~ 2:17: 'effects[0].type' is set twice."
       })
   void complainsAboutEffects(String lines, String complaint) {
     assertComplaint(lines.replace('|', '\n') + "\n", "eoslint.yml:" + complaint);

@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param kind how it guards
  * @param grounds what a main check can pass on. Evidence that rests on a name, or on a value of
  *     unknown origin, is accepted without any
+ * @param header the name of the HTTP header that holds a key
  */
 public record IdempotencyEvidence(
     Site site,
@@ -20,7 +21,19 @@ public record IdempotencyEvidence(
     boolean accepted,
     Optional<FailureDomain> domain,
     Kind kind,
-    @Internal Optional<PassGrounds.OfCall> grounds) {
+    @Internal Optional<PassGrounds.OfCall> grounds,
+    @Internal Optional<String> header) {
+
+  /** Creates evidence that is in no HTTP header. */
+  public IdempotencyEvidence(
+      Site site,
+      String description,
+      boolean accepted,
+      Optional<FailureDomain> domain,
+      Kind kind,
+      Optional<PassGrounds.OfCall> grounds) {
+    this(site, description, accepted, domain, kind, grounds, Optional.empty());
+  }
 
   /** Creates evidence that gives no grounds. */
   public IdempotencyEvidence(
@@ -47,13 +60,15 @@ public record IdempotencyEvidence(
   /** Returns the same evidence with these grounds. */
   @Internal
   public IdempotencyEvidence giving(PassGrounds.OfCall proven) {
-    return new IdempotencyEvidence(site, description, accepted, domain, kind, Optional.of(proven));
+    return new IdempotencyEvidence(
+        site, description, accepted, domain, kind, Optional.of(proven), header);
   }
 
   /** Returns the same evidence, which is no longer enough for a main check to pass. */
   @Internal
   public IdempotencyEvidence withoutGrounds() {
-    return new IdempotencyEvidence(site, description, accepted, domain, kind);
+    return new IdempotencyEvidence(
+        site, description, accepted, domain, kind, Optional.empty(), header);
   }
 
   /** The ways to guard an effect. Later releases may add more. */

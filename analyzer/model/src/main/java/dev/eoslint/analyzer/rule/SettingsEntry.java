@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.rule;
 
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.EffectKind;
+import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.Internal;
 import java.util.Optional;
 
@@ -20,15 +21,21 @@ public final class SettingsEntry {
         : "If a repeat is safe, declare that in .eoslint.yml.";
   }
 
-  /** Returns the entry that declares an effect safe to repeat. */
-  public static Remedy.Snippet snippetOf(Effect effect) {
-    return entry(
-        effect, "repeats", methodOf(effect).map(SettingsEntry::lastName).orElse("<method>"));
+  /**
+   * Returns the entry that declares an effect safe to repeat; none if the listener makes the call
+   * itself, since declaring the listener would also hide what is added to it later.
+   */
+  public static Optional<Remedy.Snippet> snippetOf(Effect effect) {
+    return methodOf(effect).map(method -> entry(effect, method, "repeats", lastName(method)));
   }
 
-  /** Returns the entry that declares a header of a request to be its idempotency key. */
-  public static Remedy.Snippet keySnippetOf(Effect effect) {
-    return entry(effect, "keys", "<header>");
+  /** Returns the entry that declares the header of a request to be its idempotency key. */
+  public static Optional<Remedy.Snippet> keySnippetOf(Effect effect) {
+    return effect.evidence().stream()
+        .filter(IdempotencyEvidence::accepted)
+        .flatMap(key -> key.header().stream())
+        .findFirst()
+        .flatMap(header -> methodOf(effect).map(method -> entry(effect, method, "keys", header)));
   }
 
   /**
@@ -48,15 +55,11 @@ public final class SettingsEntry {
     };
   }
 
-  private static Remedy.Snippet entry(Effect effect, String list, String element) {
+  private static Remedy.Snippet entry(Effect effect, String method, String list, String element) {
     return new Remedy.Snippet(
         "yaml",
         "effects: [{type: %s, kind: %s, %s: [%s]}]"
-            .formatted(
-                methodOf(effect).map(SettingsEntry::typeOf).orElse("<class>"),
-                kindOf(effect),
-                list,
-                element));
+            .formatted(typeOf(method), kindOf(effect), list, element));
   }
 
   private static String kindOf(Effect effect) {

@@ -213,8 +213,8 @@ record CallItems(MainFindings findings, Objections objections) {
         site, reason, SettingsEntry.stepFor(effect), showing(SettingsEntry.snippetOf(effect)));
   }
 
-  private static Remedy showing(Remedy.Snippet entry) {
-    return new Remedy(Optional.of(entry), Optional.empty());
+  private static Remedy showing(Optional<Remedy.Snippet> entry) {
+    return new Remedy(entry, Optional.empty());
   }
 
   /** Returns a sentence on a guard that is seen but not proven, with the place of that guard. */

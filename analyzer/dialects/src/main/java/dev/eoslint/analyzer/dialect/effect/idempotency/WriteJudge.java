@@ -247,7 +247,10 @@ public final class WriteJudge {
             key.site(),
             flaw.map(text -> key.holder() + " " + text).orElse(key.holder()),
             flaw.isEmpty(),
-            key.kind());
+            Optional.empty(),
+            key.kind(),
+            Optional.empty(),
+            key.header());
     return key.agreed() && key.origins().isOfRecord()
         ? evidence.giving(PassGrounds.OfCall.KEY_FROM_RECORD)
         : evidence;
