@@ -6,8 +6,11 @@ import dev.eoslint.analyzer.check.Comparison;
 import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.Linter;
+import dev.eoslint.analyzer.lint.account.CheckedItem;
+import dev.eoslint.analyzer.model.InboxCall;
 import dev.eoslint.analyzer.model.InboxClass;
 import dev.eoslint.analyzer.model.Internal;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.analyzer.source.Folders;
@@ -26,7 +29,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Adds the inbox classes that the findings of a request name, each with its table.
+ * Adds the inbox classes that the findings and the undecided writes of a request need, each with
+ * its table.
  *
  * @param files the files whose findings count, among those of the request's inputs
  */
@@ -68,12 +72,22 @@ public record InboxWriter(Linter linter, LintRequest request, Predicate<Path> fi
 
   /**
    * Returns one class for each source folder and database, in the shortest package that needs it.
-   * Infos only count if nothing else names a class.
+   * What does not fail the run only counts if nothing else needs a class.
    */
-  private static List<InboxClass> wantedBy(LintResult result) {
-    List<InboxClass> failing = namedBy(result, finding -> finding.severity() != Severity.INFO);
+  private List<InboxClass> wantedBy(LintResult result) {
+    List<InboxClass> wanted =
+        new ArrayList<>(namedBy(result, finding -> finding.severity() != Severity.INFO));
+    if (wanted.isEmpty() || request.settings().failOnUnchecked()) {
+      wanted.addAll(forUncheckedWrites(result));
+    }
+    if (wanted.isEmpty()) {
+      wanted.addAll(namedBy(result, finding -> true));
+    }
+    wanted.sort(
+        Comparator.comparingInt((InboxClass inbox) -> inbox.packageName().length())
+            .thenComparing(InboxClass::folder));
     Map<List<Object>, InboxClass> classes = new LinkedHashMap<>();
-    for (InboxClass inbox : failing.isEmpty() ? namedBy(result, finding -> true) : failing) {
+    for (InboxClass inbox : wanted) {
       classes.putIfAbsent(List.of(sourceFolderOf(inbox), inbox.name()), inbox);
     }
     return List.copyOf(classes.values());
@@ -84,9 +98,17 @@ public record InboxWriter(Linter linter, LintRequest request, Predicate<Path> fi
         .filter(counts)
         .flatMap(finding -> finding.remedy().snippet().stream())
         .flatMap(snippet -> snippet.inbox().stream())
-        .sorted(
-            Comparator.comparingInt((InboxClass inbox) -> inbox.packageName().length())
-                .thenComparing(InboxClass::folder))
+        .toList();
+  }
+
+  /** Returns the classes that would settle a write that was not checked. */
+  private static List<InboxClass> forUncheckedWrites(LintResult result) {
+    List<Site> unchecked =
+        result.coverage().mainChecks().unchecked().stream().map(CheckedItem::site).toList();
+    return result.guarantees().inspections().stream()
+        .flatMap(pipeline -> pipeline.inboxCalls().stream())
+        .filter(call -> unchecked.stream().anyMatch(call::covers))
+        .map(InboxCall::type)
         .toList();
   }
 

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.lint;
 import dev.eoslint.analyzer.model.DeadBranch;
 import dev.eoslint.analyzer.model.DeployedSetting;
 import dev.eoslint.analyzer.model.Flow;
+import dev.eoslint.analyzer.model.InboxCall;
 import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Suspect;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
  * @param deadBranches the code with work that it is taken never to run
  * @param guesses what it has guessed from names, in the order of their sites
  * @param settings its main settings in each environment
+ * @param inboxCalls how it would call an inbox class
  */
 public record Inspection(
     PipelineVerdict pipeline,
@@ -28,7 +30,8 @@ public record Inspection(
     List<Suspect> suspects,
     List<DeadBranch> deadBranches,
     List<UsedGuess> guesses,
-    @Internal List<DeployedSetting> settings) {
+    @Internal List<DeployedSetting> settings,
+    @Internal List<InboxCall> inboxCalls) {
 
   /** Copies the lists. */
   public Inspection {
@@ -37,6 +40,18 @@ public record Inspection(
     deadBranches = List.copyOf(deadBranches);
     guesses = List.copyOf(guesses);
     settings = List.copyOf(settings);
+    inboxCalls = List.copyOf(inboxCalls);
+  }
+
+  /** Creates one without calls of an inbox class. */
+  public Inspection(
+      PipelineVerdict pipeline,
+      List<Site> code,
+      List<Suspect> suspects,
+      List<DeadBranch> deadBranches,
+      List<UsedGuess> guesses,
+      List<DeployedSetting> settings) {
+    this(pipeline, code, suspects, deadBranches, guesses, settings, List.of());
   }
 
   /** Creates one without settings. */
@@ -103,6 +118,11 @@ public record Inspection(
             .distinct()
             .sorted(Comparator.comparing(UsedGuess::site))
             .toList(),
-        settings);
+        settings,
+        flows.stream()
+            .flatMap(flow -> flow.review().retries().code().database().stream())
+            .flatMap(database -> database.inbox().stream())
+            .distinct()
+            .toList());
   }
 }

@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param joins whether a transaction of the database is open around the method
  * @param senders the methods that the work calls, and that also send
  * @param apart the method in which a write leaves the caller's transaction, if one does
+ * @param accesses where the code of the project reads or writes the database for the listener
  */
 @Internal
 public record InboxCall(
@@ -26,7 +27,14 @@ public record InboxCall(
     boolean joins,
     List<String> senders,
     Optional<String> apart,
-    List<Need> needs) {
+    List<Need> needs,
+    List<Site> accesses) {
+
+  /** Returns whether the call would cover the access of the database at this place. */
+  public boolean covers(Site place) {
+    return accesses.contains(place)
+        && needs.stream().noneMatch(need -> need.answer() == Precondition.Answer.FAILS);
+  }
 
   /** A field, which may have to be added. */
   public record Field(String name, boolean exists) {}

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.pipeline.evidence;
 
 import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.dialect.effect.guard.UnitOfWork;
 import dev.eoslint.analyzer.facts.CallMeanings;
 import dev.eoslint.analyzer.facts.CallMeanings.Place;
 import dev.eoslint.analyzer.facts.Event;
@@ -37,6 +38,8 @@ record GuardAssumptions(FlowCode code, Effect effect, Event event) {
     return Grounds.all(
         Stream.of(
                 untracedKeys(),
+                overwriteApart(),
+                new OwnConnection(code, effect, event).gaps(),
                 uniqueKeys(checks),
                 noRace(checks),
                 conditions(checks),
@@ -109,12 +112,72 @@ record GuardAssumptions(FlowCode code, Effect effect, Event event) {
    * Returns whether a proven check keeps a retry from the write, so that its own key is not needed.
    */
   private boolean isSkippedByCheck() {
-    return guards().stream()
-        .anyMatch(
+    return effect.repetition() == Effect.Repetition.SAME_END_STATE
+        ? provenChecks().anyMatch(this::commitsWithMarksOf)
+        : provenChecks().findAny().isPresent();
+  }
+
+  private Stream<Site> provenChecks() {
+    return effect.evidence().stream()
+        .filter(
             guard ->
-                guard.kind() == IdempotencyEvidence.Kind.DUPLICATE_CHECK
-                    && guard.grounds().isPresent()
-                    && !guard.site().equals(effect.site()));
+                guard.accepted()
+                    && guard.kind() == IdempotencyEvidence.Kind.DUPLICATE_CHECK
+                    && guard.grounds().isPresent())
+        .map(IdempotencyEvidence::site)
+        .filter(check -> !check.equals(effect.site()));
+  }
+
+  /**
+   * Doubts an overwrite that is only safe while its check stops each retry, and that leaves the
+   * transaction of that check. The search takes any repeat of an overwrite to be harmless.
+   */
+  private Stream<Grounds> overwriteApart() {
+    boolean leaves =
+        effect.repetition() == Effect.Repetition.SAME_END_STATE
+            && effect.grounds().isEmpty()
+            && isRelational()
+            && provenChecks()
+                .flatMap(check -> code.trace().calls().at(check))
+                .anyMatch(check -> UnitOfWork.around(check.frame()).isPresent())
+            && provenChecks().noneMatch(this::commitsWithMarksOf);
+    return leaves
+        ? Stream.of(
+            Grounds.open(
+                Grounds.Doubt.DUPLICATE,
+                effect.site(),
+                "This write does not commit with its duplicate check, and a retry may store other data.",
+                "Make the write in the transaction of the check."))
+        : Stream.empty();
+  }
+
+  /** Returns whether the write is in one transaction with a write that {@code check} looks for. */
+  private boolean commitsWithMarksOf(Site check) {
+    Optional<UnitOfWork> unit = UnitOfWork.around(event.frame());
+    String database = meanings().databaseAt(Place.of(event.site(), event.frame()));
+    List<Step.Check> checks =
+        meanings()
+            .accesses()
+            .filter(place -> place.site().equals(check))
+            .flatMap(place -> meanings().checkAt(place).stream())
+            .toList();
+    return isRelational()
+        && unit.isPresent()
+        && meanings()
+            .accesses()
+            .filter(
+                place -> meanings().writeAt(place).filter(it -> isChecked(it, checks)).isPresent())
+            .filter(mark -> mayBeSame(meanings().databaseAt(mark), database))
+            .anyMatch(
+                mark ->
+                    code.trace().calls().at(mark).stream()
+                        .map(call -> UnitOfWork.around(call.frame()))
+                        .allMatch(unit::equals));
+  }
+
+  /** A database that is not known has an empty name. */
+  private static boolean mayBeSame(String database, String other) {
+    return database.isEmpty() || other.isEmpty() || database.equals(other);
   }
 
   private Stream<Grounds> uniqueKeys(List<Step.Check> checks) {

@@ -82,7 +82,8 @@ record InboxSurvey(FlowCode code, EventIds ids, List<Event> work, Event access) 
         List.of(
             Precondition.WORK_ON_LISTENER_THREAD.is(isOnListenerThread()),
             Precondition.WRITES_JOIN_TRANSACTION.holdsIf(apart.isEmpty()),
-            Precondition.WRITES_TO_ONE_DATABASE.is(oneDatabase)));
+            Precondition.WRITES_TO_ONE_DATABASE.is(oneDatabase)),
+        waysToDatabase().flatMap(way -> lastInProject(way).stream()).distinct().sorted().toList());
   }
 
   /**
@@ -170,6 +171,10 @@ record InboxSurvey(FlowCode code, EventIds ids, List<Event> work, Event access) 
   private static List<Site> wayTo(Place place) {
     return Stream.concat(place.path().stream().map(CallStep::site), Stream.of(place.site()))
         .toList();
+  }
+
+  private static Optional<Site> lastInProject(List<Site> way) {
+    return way.stream().filter(call -> call.library().isEmpty()).reduce((outer, inner) -> inner);
   }
 
   private static Place placeOf(Event event) {

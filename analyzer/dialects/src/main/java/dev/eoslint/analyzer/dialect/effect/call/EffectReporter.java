@@ -185,9 +185,14 @@ public final class EffectReporter implements CallObserver {
           withdrawn && judged.repetition() == Effect.Repetition.ADDS_OR_FAILS
               ? Effect.Repetition.UNDECIDED
               : judged.repetition();
+      boolean restsOnCheck =
+          ledger.hasUntracedKey(site, path)
+              && guards.get().stream().anyMatch(EffectReporter::stopsRetry);
       Optional<PassGrounds.OfCall> grounds =
-          judged.grounds().filter(any -> input.filter(data -> data.mayDiffer(ledger)).isEmpty());
-      // A write whose data may differ in a retry is safe if no retry gets to it.
+          judged
+              .grounds()
+              .filter(any -> !restsOnCheck && input.filter(it -> it.mayDiffer(ledger)).isEmpty());
+      // A write whose key or data may differ in a retry is safe if no retry gets to it.
       Stream<IdempotencyEvidence> checks =
           needsGuard
               ? guards.get().stream()

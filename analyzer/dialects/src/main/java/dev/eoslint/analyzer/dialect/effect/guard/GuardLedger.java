@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.typestate.PathFact;
 import dev.eoslint.analyzer.facts.CallMeanings.Place;
+import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.FailureDomain;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.PassGrounds;
@@ -92,6 +93,9 @@ public final class GuardLedger {
   /** The lookups that are given a collection of keys, whose result the code searches for each. */
   private final Set<Site> byManyKeys = new HashSet<>();
 
+  /** The writes whose key is not seen to come from the record. */
+  private final Set<Place> untracedKeys = new HashSet<>();
+
   private final Releases releases = new Releases();
   private final SkippedMarks skippedMarks = new SkippedMarks();
   private final Set<Guard> taken = new HashSet<>();
@@ -136,6 +140,15 @@ public final class GuardLedger {
                 .anyMatch(
                     guard ->
                         evidence(guard, frame).filter(IdempotencyEvidence::accepted).isPresent());
+  }
+
+  void addUntracedKey(Invocation write) {
+    untracedKeys.add(Place.of(write.site(), write.frame()));
+  }
+
+  /** Returns whether a retry may give this write another key, once all code has run. */
+  public boolean hasUntracedKey(Site write, List<CallStep> path) {
+    return untracedKeys.contains(new Place(write, path));
   }
 
   /** Records that the code changes an amount in a row, which marks no record as processed. */

@@ -121,6 +121,7 @@ public final class StoreLog implements CallObserver {
   /** Says that the key of {@code insert} has a value that may differ in a retry. */
   public static void doubtsKey(Invocation insert) {
     tell(CallMeanings::doubtsKey, insert);
+    insert.engine().semantics(StoreLog.class).forEach(log -> log.ledger.addUntracedKey(insert));
   }
 
   /** Says that the code takes only some rows out of {@code query}, so that a retry finds others. */

@@ -1,0 +1,113 @@
+package dev.eoslint.inbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.eoslint.analyzer.rule.Finding;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The inbox class settles the undecided writes that join its transaction, and no others. */
+final class UndecidedWritesTest {
+  private static final String CALL = "jdbc.update(\"CALL assign_berth(?)\", order.customer());";
+  private static final String STAMP =
+      "jdbc.update(\"UPDATE fees SET luck = ? WHERE id = ?\", Math.random() < 0.5 ? \"heads\" : \"tails\", order.customer());";
+  private static final String UPSERT =
+      "jdbc.update(\"INSERT INTO fees (id) VALUES (?) ON CONFLICT DO NOTHING\", org.slf4j.MDC.get(\"request\"));";
+  private static final String TYPES =
+      """
+      @Configuration class Managers {
+        @Bean @Primary org.springframework.jdbc.datasource.DataSourceTransactionManager transactionManager(DataSource db) {
+          return new org.springframework.jdbc.datasource.DataSourceTransactionManager(db);
+        }
+      }
+      @Service class Till { FIELDS
+        void berth(Order order) { %s }
+        @Transactional(propagation = Propagation.REQUIRES_NEW) public void apart(Order order) { %s }
+        @Transactional(propagation = Propagation.REQUIRES_NEW) public void stamp(Order order) { %s }
+        static String text(String name) { return ResourceBundle.getBundle("sql").getString(name); }
+      }
+      """
+          .formatted(CALL, CALL, STAMP);
+
+  @TempDir private Path root;
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        CALL,
+        STAMP,
+        "till.berth(order);",
+        "jdbc.update(Till.text(\"fee\"), order.customer());",
+        UPSERT,
+        "try { " + CALL + " } catch (Refusal low) { till.berth(order); }",
+      })
+  void classIsWrittenForThemAndSettlesThem(String work) throws Exception {
+    Billing service = listening("", work);
+    assertThat(service.failing()).extracting(Finding::rule).containsOnly("not-checked");
+
+    service.writeInbox();
+
+    assertThat(service.read(Billing.INBOX)).contains("class KafkaInbox");
+    assertThat(wrapping(work).failing()).extracting(Finding::why).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "try (java.sql.Connection own = db.getConnection()) { own.prepareCall(\"CALL assign_berth()\").execute(); }",
+        "try (java.sql.Connection own = db.getConnection()) { own.prepareStatement(\"UPDATE fees SET n = n + 1\").executeUpdate(); }",
+        "CompletableFuture.runAsync(() -> till.berth(order)).join();",
+        "till.apart(order);",
+        "till.stamp(order);",
+        "CompletableFuture.runAsync(() -> { " + STAMP + " }).join();",
+        "CompletableFuture.runAsync(() -> { " + UPSERT + " }).join();",
+        "mail.send(new SimpleMailMessage());",
+        "gateway.charge(order);",
+      })
+  void workOutsideItsTransactionDoesNotPass(String work) throws Exception {
+    listening("", CALL).writeInbox();
+
+    assertThat(wrapping(work).failing())
+        .extracting(Finding::rule)
+        .containsAnyOf("not-checked", "external-effect-in-transaction");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {CALL, STAMP, UPSERT})
+  void writeToASecondDatabaseDoesNotPass(String work) throws Exception {
+    Billing service = listening("", CALL);
+    service.write(
+        "src/main/java/shop/Databases.java",
+        service.read("src/main/java/shop/Billing.java").split("@SpringBootApplication", 2)[0]
+            + Billing.TWO_DATABASES);
+    service.writeInbox();
+    assertThat(wrapping(work).failing()).isEmpty();
+
+    assertThat(wrapping(work.replace("jdbc.", "ledger.")).failing()).isNotEmpty();
+  }
+
+  @Test
+  void noClassIsWrittenWhereItWouldNotCoverTheWrite() throws Exception {
+    Billing service = listening("", "CompletableFuture.runAsync(() -> till.berth(order)).join();");
+
+    assertThat(service.writeInbox().written()).isEmpty();
+  }
+
+  private Billing wrapping(String work) throws IOException {
+    return listening(
+        "@Autowired KafkaInbox inbox; @Autowired @Qualifier(\"ledger\") JdbcTemplate ledger; ",
+        "inbox.runOnce(\"Billing.bill:\" + order.eventId(), () -> { %s });".formatted(work));
+  }
+
+  private Billing listening(String fields, String work) throws IOException {
+    return new Billing(root, /* jpa= */ false)
+        .listening(
+            "void bill(Order order) throws Exception { %s SEND } %s@Autowired Till till; @Autowired DataSource db; @Autowired MailSender mail; @Autowired vendor.Gateway gateway; "
+                .formatted(work, fields),
+            TYPES);
+  }
+}
