@@ -44,6 +44,7 @@ public record Inspection(
   }
 
   /** Creates one without calls of an inbox class. */
+  @Internal
   public Inspection(
       PipelineVerdict pipeline,
       List<Site> code,

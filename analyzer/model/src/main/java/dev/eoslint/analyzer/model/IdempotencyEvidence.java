@@ -25,6 +25,7 @@ public record IdempotencyEvidence(
     @Internal Optional<String> header) {
 
   /** Creates evidence that is in no HTTP header. */
+  @Internal
   public IdempotencyEvidence(
       Site site,
       String description,
