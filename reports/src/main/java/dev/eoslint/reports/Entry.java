@@ -44,7 +44,12 @@ record Entry(
   static Entry ofGroup(FindingGroup group, SitePaths paths) {
     Optional<ListenerReview> review = group.review();
     if (review.isPresent()) {
-      return new Entry(group.site(), group.first().rule(), group.message(), review.get().lines());
+      return new Entry(
+          group.site(),
+          group.first().rule(),
+          group.message(),
+          Stream.concat(review.get().lines().stream(), review.get().otherListeners().stream())
+              .toList());
     }
     List<String> details = new ArrayList<>();
     String label = group.cause().isPresent() ? "At: " : "Also: ";

@@ -110,9 +110,16 @@ record FindingGroup(List<Finding> members) {
     return cause().isPresent() ? members : members.subList(1, members.size());
   }
 
-  /** Returns the why of the first member, with its place if the others have different ones. */
+  /**
+   * Returns the why of the first member, with its place if the others have different ones. That of
+   * a review names the other listeners.
+   */
   String why() {
-    String why = review().isPresent() ? "" : first().why();
+    Optional<ListenerReview> review = review();
+    if (review.isPresent()) {
+      return String.join(" ", review.get().otherListeners());
+    }
+    String why = first().why();
     return why.isEmpty()
             || cause().isEmpty()
             || members.stream().allMatch(member -> member.why().equals(why))

@@ -18,6 +18,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The one question about the calls of a listener that were not checked: is it safe to retry? It is
@@ -68,22 +70,33 @@ record ListenerReview(List<Call> calls) {
 
   /** Returns every place with its reason. Those with the same reason share a line. */
   List<String> lines() {
-    ShortPlaces names = new ShortPlaces(heading().site(), calls.stream().map(Call::site).toList());
-    return calls.stream()
-        .collect(
-            groupingBy(ListenerReview::reasonOf, LinkedHashMap::new, mapping(Call::site, toList())))
-        .entrySet()
-        .stream()
-        .map(each -> names.together(each.getValue()) + ": " + each.getKey())
-        .toList();
+    return bySameText(call -> call.place().reason()).toList();
   }
 
-  private static String reasonOf(Call call) {
-    List<String> listeners = call.place().listeners();
-    List<String> others = listeners.subList(1, listeners.size());
-    return others.isEmpty()
-        ? call.place().reason()
-        : "%s Also run by %s.".formatted(call.place().reason(), String.join(", ", others));
+  /** Returns which other listeners get to the places, and so are part of the review. */
+  List<String> otherListeners() {
+    List<String> distinct = calls.stream().map(ListenerReview::othersOf).distinct().toList();
+    return distinct.size() == 1
+        ? distinct.stream().filter(names -> !names.isEmpty()).toList()
+        : bySameText(ListenerReview::othersOf).toList();
+  }
+
+  private static String othersOf(Call call) {
+    List<String> all = call.place().listeners();
+    return all.size() == 1
+        ? ""
+        : "Also run by %s.".formatted(String.join(", ", all.subList(1, all.size())));
+  }
+
+  /** Returns a line for each text that is not empty, with the places that have it. */
+  private Stream<String> bySameText(Function<Call, String> text) {
+    ShortPlaces names = new ShortPlaces(heading().site(), calls.stream().map(Call::site).toList());
+    return calls.stream()
+        .collect(groupingBy(text, LinkedHashMap::new, mapping(Call::site, toList())))
+        .entrySet()
+        .stream()
+        .filter(each -> !each.getKey().isEmpty())
+        .map(each -> names.together(each.getValue()) + ": " + each.getKey());
   }
 
   /** Returns how to make the calls safe, and then how to accept them. */

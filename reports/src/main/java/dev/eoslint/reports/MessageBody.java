@@ -48,7 +48,8 @@ final class MessageBody {
   List<Paragraph> paragraphs(Background background) {
     List<Paragraph> paragraphs = new ArrayList<>();
     paragraphs.add(where());
-    paragraphs.add(new Paragraph(labeled("why", group.why()), ""));
+    paragraphs.add(
+        new Paragraph(labeled(group.review().isPresent() ? "see" : "why", group.why()), ""));
     paragraphs.add(Paragraph.always(lines(background)));
     paragraphs.addAll(fixes());
     return paragraphs;

@@ -88,7 +88,9 @@ final class NamedItems {
             "%s %s Fix: %s"
                 .formatted(
                     review.get().heading().message(),
-                    String.join(" ", review.get().lines()),
+                    Stream.concat(
+                            review.get().lines().stream(), review.get().otherListeners().stream())
+                        .collect(Collectors.joining(" ")),
                     review.get().waysOut().stream()
                         .map(OpenPlace.WayOut::text)
                         .collect(Collectors.joining(" "))));

@@ -71,7 +71,7 @@ final class ItemSuppressions {
         open.put(item, left);
       }
     }
-    this.reviewed = listeners.underListeners(open);
+    this.reviewed = listeners.underListeners(open, causes);
   }
 
   /** Returns those that list no places. One that does accepts nothing else in its scope. */

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -69,13 +70,17 @@ public final class ListenerPlaces {
             .filter(flow -> flow.entry().isInCode() && flow.entry().library().isEmpty())
             .sorted(Comparator.comparing(Flow::entry).thenComparing(flow -> flow.origin().name()))
             .toList();
+    Map<Site, Set<Site>> transactions = transactionsAround(read);
     PlaceMarks marks = new PlaceMarks(sources);
     for (UncheckedPlace place : UncheckedPlace.of(unchecked)) {
       Site site = place.site();
       if (place.items().stream().allMatch(item -> item.check() == MainCheck.EFFECTS)) {
         Map<Site, String> names = new TreeMap<>();
         listeners.stream()
-            .filter(flow -> getsTo(site, flow))
+            .filter(
+                flow ->
+                    getsTo(site, flow)
+                        || transactions.getOrDefault(site, Set.of()).contains(flow.entry()))
             .forEach(flow -> names.putIfAbsent(flow.entry(), flow.origin().name()));
         uses.put(
             site,
@@ -106,6 +111,31 @@ public final class ListenerPlaces {
         .map(EntityChange::site)
         .forEach(change -> work.putIfAbsent(change, Work.DATABASE_WRITE));
     return work;
+  }
+
+  /**
+   * Returns the begins of the transactions around each call, also where only its syntax was read.
+   */
+  private static Map<Site, Set<Site>> transactionsAround(ReadApplication read) {
+    Map<Site, Set<Site>> begins = new HashMap<>();
+    TransactionEffects.byBegin(read.application())
+        .forEach(
+            (begin, effects) ->
+                effects.forEach(
+                    effect ->
+                        begins
+                            .computeIfAbsent(CallItems.inOwnCode(effect), first -> new HashSet<>())
+                            .add(begin)));
+    read.application()
+        .protocol()
+        .evident()
+        .unreadCalls()
+        .forEach(
+            call ->
+                begins
+                    .computeIfAbsent(call.site(), first -> new HashSet<>())
+                    .addAll(call.transactions()));
+    return begins;
   }
 
   private static boolean getsTo(Site place, Flow flow) {
@@ -144,27 +174,32 @@ public final class ListenerPlaces {
    *
    * @param open the uses of each item that no comment has accepted
    */
-  public Map<CheckedItem, CheckedItem> underListeners(Map<CheckedItem, List<Use>> open) {
-    Map<Remedy.Cause, Set<Site>> byCause = new HashMap<>();
-    open.forEach(
-        (item, own) ->
-            item.cause()
-                .ifPresent(
-                    cause ->
-                        own.forEach(
-                            use ->
-                                byCause
-                                    .computeIfAbsent(cause, first -> new HashSet<>())
-                                    .add(use.listener()))));
+  public Map<CheckedItem, CheckedItem> underListeners(
+      Map<CheckedItem, List<Use>> open, List<SharedCause> causes) {
+    Set<Remedy.Cause> shared =
+        causes.stream()
+            .map(SharedCause::heading)
+            .filter(cause -> isOfMany(cause, open))
+            .collect(Collectors.toSet());
     Map<CheckedItem, CheckedItem> reviewed = new HashMap<>();
     open.forEach(
         (item, own) -> {
-          int sharing = item.cause().map(byCause::get).map(Set::size).orElse(0);
-          if (!own.isEmpty() && sharing < MANY_LISTENERS) {
+          if (!own.isEmpty() && item.cause().filter(shared::contains).isEmpty()) {
             reviewed.put(item, item.reviewedAs(placeOf(item, own)));
           }
         });
     return reviewed;
+  }
+
+  /** Returns whether the places of a cause would be printed under many different listeners. */
+  private static boolean isOfMany(Remedy.Cause cause, Map<CheckedItem, List<Use>> open) {
+    return open.entrySet().stream()
+            .filter(each -> each.getKey().cause().equals(Optional.of(cause)))
+            .flatMap(each -> each.getValue().stream().limit(1))
+            .map(Use::listener)
+            .distinct()
+            .count()
+        >= MANY_LISTENERS;
   }
 
   private OpenPlace placeOf(CheckedItem item, List<Use> own) {
