@@ -2,12 +2,10 @@ package dev.eoslint.reports;
 
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
 
-import dev.eoslint.analyzer.lint.account.MainCheckAccount;
-import dev.eoslint.analyzer.lint.suppression.Suppression;
+import dev.eoslint.analyzer.lint.AcceptingComment;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.OpenPlace;
 import dev.eoslint.analyzer.rule.OpenPlace.WayOut;
@@ -109,21 +107,14 @@ record ListenerReview(List<Call> calls) {
               "Give each request a key from the record, if its receiver drops repeats by one.",
               Optional.empty()));
     }
-    String comment =
-        "// eoslint:ignore[%s] %s <reason>"
-            .formatted(
-                MainCheckAccount.RULE,
-                Suppression.PLACES.formatted(
-                    calls.stream()
-                        .flatMap(call -> call.place().marks().stream())
-                        .collect(joining(","))));
+    List<String> marks = calls.stream().flatMap(call -> call.place().marks().stream()).toList();
     ways.add(
         new WayOut(
             "%s that a retry does no harm at these places, and accept them with this comment above line %s."
                 .formatted(
                     ways.isEmpty() ? "Check" : "Or, for what is left, check",
                     heading().site().startLine()),
-            Optional.of(Remedy.Snippet.java(comment))));
+            Optional.of(AcceptingComment.ofListener(marks))));
     return ways;
   }
 }

@@ -3,9 +3,11 @@ package dev.eoslint.analyzer.lint;
 import dev.eoslint.analyzer.lint.account.MainCheckAccount;
 import dev.eoslint.analyzer.lint.suppression.Suppression;
 import dev.eoslint.analyzer.lint.suppression.SuppressionInsertion;
+import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Remedy;
 import dev.eoslint.analyzer.source.SourceTree;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -15,7 +17,8 @@ import java.util.Optional;
  * @param line names the line that it goes above
  * @param accepted names what it accepts
  */
-record AcceptingComment(Remedy.Snippet code, String line, String accepted) {
+@Internal
+public record AcceptingComment(Remedy.Snippet code, String line, String accepted) {
 
   /** Returns the comment for one place; empty in a file that takes none, such as JSON or Scala. */
   static Optional<AcceptingComment> ofPlace(Site site, SourceTree sources) {
@@ -40,6 +43,15 @@ record AcceptingComment(Remedy.Snippet code, String line, String accepted) {
                     code(comment, Suppression.ALL_USES + " <reason>", site),
                     file + ":" + comment.line(),
                     "all affected places"));
+  }
+
+  /** Returns the comment above a listener that accepts the places with these marks. */
+  public static Remedy.Snippet ofListener(List<String> marks) {
+    return new Remedy.Snippet(
+        "java",
+        "// eoslint:ignore[%s] %s <reason>"
+            .formatted(
+                MainCheckAccount.RULE, Suppression.PLACES.formatted(String.join(",", marks))));
   }
 
   /** Returns the sentence that introduces the code. */
