@@ -8,7 +8,6 @@ import dev.eoslint.analyzer.dialect.effect.call.DocumentResults;
 import dev.eoslint.analyzer.dialect.effect.call.DocumentUpdates;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
 import dev.eoslint.analyzer.dialect.effect.call.OperationName;
-import dev.eoslint.analyzer.dialect.effect.call.RemovedInputs;
 import dev.eoslint.analyzer.dialect.effect.call.StoreAccess;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Receiver;
 import dev.eoslint.analyzer.dialect.effect.catalogue.RowStep;
@@ -50,7 +49,6 @@ record EffectSteps(
       case MOVES -> draft.mark(Draft.Mark.MOVES);
       case NEEDS -> draft.mark(Draft.Mark.NEEDS);
       case REMOVES -> draft.mark(Draft.Mark.REMOVES);
-      case MAKES -> RemovedInputs.noteMade(store.store(), invocation.state());
       case LATER -> outcome.waits();
       case ASKS ->
           store.looksUp(

@@ -30,6 +30,10 @@ public record CallRule(Set<String> methods, List<RowStep> steps) {
     return steps.stream().anyMatch(step -> step.kind() == RowStep.Kind.INERT);
   }
 
+  public boolean makesTemporaryFile() {
+    return steps.stream().anyMatch(step -> step.kind() == RowStep.Kind.MAKES);
+  }
+
   /** Returns whether a call reads another system, and changes nothing there. */
   public boolean onlyReads() {
     return acts()
