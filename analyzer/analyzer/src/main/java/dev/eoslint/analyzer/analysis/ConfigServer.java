@@ -36,7 +36,7 @@ record ConfigServer(JavaProject project, VariableSearch configuration, FactColle
                 .flatMap(word -> project.filesContaining(word).stream())
                 .filter(file -> !file.test())
                 .map(SourceFile::path),
-            configuration.filesWith(KEY))
+            configuration.filesWith("isolation.level", KEY))
         .allMatch(seen::contains);
   }
 }

@@ -14,6 +14,7 @@ import dev.eoslint.analyzer.engine.jdk.EnvironmentModel;
 import dev.eoslint.analyzer.engine.jdk.ResourceFiles;
 import dev.eoslint.analyzer.engine.state.ConfigMap;
 import dev.eoslint.analyzer.infra.deployment.AskedEnvironment;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.Environments;
 import dev.eoslint.analyzer.model.Site;
@@ -34,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -331,20 +333,38 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
     return unit.kind() == AnalysisUnit.Kind.SHARED_LIBRARY;
   }
 
-  /** Returns the texts of all files that can configure, deploy or launch the unit in production. */
-  Stream<SourceText> settingTexts() {
-    return settingFiles().map(reader::text);
+  /**
+   * Returns the texts that may spell {@code name}, of all files that can configure, deploy or
+   * launch the unit in production.
+   */
+  Stream<SourceText> settingTexts(String name) {
+    return settingFiles().filter(reader.perhapsSpelling(List.of(name))).map(reader::text);
   }
 
   /**
-   * Returns the documents of those files that are properties, YAML or JSON and hold {@code word}.
+   * Returns the documents of those files that are properties, YAML or JSON and may have the key
+   * {@code name}. Its parts can be nested.
    */
-  Stream<ConfigDocument> settingDocuments(Pattern word) {
+  Stream<ConfigDocument> settingDocuments(String name) {
+    String last = name.substring(name.lastIndexOf('.') + 1);
+    List<String> words = Words.of(name);
+    List<Pattern> inKey = Spellings.inNestedKey(words);
     return settingFiles()
         .filter(file -> file.kind() == FileKind.PROPERTIES || STRUCTURED.contains(file.kind()))
-        .filter(file -> reader.text(file).mentions(word))
+        .filter(reader.perhapsSpelling(words))
+        .filter(
+            file ->
+                file.kind() == FileKind.PROPERTIES
+                    || inKey.stream().allMatch(reader.text(file)::mentions))
+        .filter(spelling(last))
         .flatMap(file -> reader.read(file).stream())
         .flatMap(file -> file.documents().stream());
+  }
+
+  /** Returns a test for files that have {@code name} in some spelling, outside of comments. */
+  private Predicate<SourceFile> spelling(String name) {
+    Pattern spellings = Pattern.compile(Spellings.of(name));
+    return reader.perhapsSpelling(List.of(name)).and(file -> reader.text(file).mentions(spellings));
   }
 
   /** Returns whether a file sets a variable of this name, but only for other environments. */
@@ -399,12 +419,14 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
         .meantBy(name, fromFile).stream().flatMap(file -> reader.read(file).stream()).toList();
   }
 
-  /** Returns the YAML and JSON files for production in which {@code word} is found. */
-  public List<ConfigFile> structuredFilesWith(Pattern word) {
+  /**
+   * Returns the YAML and JSON files for production that have one of {@code names} in some spelling.
+   */
+  public List<ConfigFile> structuredFilesWith(List<String> names) {
     return settingFiles()
         .filter(file -> !isSharedLibrary() && STRUCTURED.contains(file.kind()))
         .filter(file -> !Environments.isDevelopment(file.name()))
-        .filter(file -> reader.text(file).mentions(word))
+        .filter(names.stream().map(this::spelling).reduce(file -> false, Predicate::or))
         .flatMap(file -> reader.read(file).stream())
         .toList();
   }

@@ -26,8 +26,6 @@ import java.util.stream.Stream;
  */
 public final class VariableSearch {
 
-  private static final Pattern WORD_BREAK = Pattern.compile("[._-]|(?<=[a-z0-9])(?=[A-Z])");
-
   /**
    * The start of a whole name that is not read by a placeholder. It can follow an option's dashes.
    */
@@ -62,10 +60,10 @@ public final class VariableSearch {
    * values.
    */
   public boolean isFixed(String name) {
-    Pattern nested = Pattern.compile("\\." + spellings(name) + "$");
+    Pattern nested = Pattern.compile("\\." + Spellings.of(name) + "$");
     return onlyDefinition(name).isPresent()
         && configurations
-            .settingDocuments(Pattern.compile(spellings(name.substring(name.lastIndexOf('.') + 1))))
+            .settingDocuments(name)
             .filter(document -> !SpringEnvironment.reads(document.path()))
             .flatMap(document -> document.entries().stream())
             .noneMatch(entry -> nested.matcher(entry.key()).find());
@@ -86,7 +84,7 @@ public final class VariableSearch {
 
   private Stream<ConfigEntry> entriesNear(String name) {
     return configurations
-        .settingDocuments(Pattern.compile(spellings(name.substring(name.lastIndexOf('.') + 1))))
+        .settingDocuments(name)
         .filter(document -> !isForDevelopment(document))
         .flatMap(document -> document.entries().stream());
   }
@@ -116,9 +114,13 @@ public final class VariableSearch {
             .anyMatch(profile -> Environments.isDevelopment(profile.value()));
   }
 
-  /** Returns the files with a line that {@code text} is found in, comments aside. */
-  public Stream<String> filesWith(Pattern text) {
-    return configurations.settingTexts().filter(file -> isIn(file, text)).map(SourceText::path);
+  /**
+   * Returns the files with a line that {@code text} is found in, comments aside.
+   *
+   * @param name is part of each match, in some spelling
+   */
+  public Stream<String> filesWith(String name, Pattern text) {
+    return configurations.settingTexts(name).filter(file -> isIn(file, text)).map(SourceText::path);
   }
 
   private static boolean isIn(SourceText file, Pattern text) {
@@ -134,19 +136,7 @@ public final class VariableSearch {
   }
 
   private Stream<String> filesSetting(String name) {
-    Pattern whole = Pattern.compile(START + spellings(name) + "(?![\\w.-])");
-    return filesWith(whole).filter(file -> !configurations.setsOnlyElsewhere(file, whole));
-  }
-
-  /**
-   * An environment variable has one spelling, while {@code APP_TX_ID} also sets {@code app.txId}.
-   */
-  private static String spellings(String name) {
-    return name.equals(name.toUpperCase(Locale.ROOT))
-        ? Pattern.quote(name)
-        : WORD_BREAK
-            .splitAsStream(name)
-            .map(Pattern::quote)
-            .collect(Collectors.joining("[._-]?", "(?i:", ")"));
+    Pattern whole = Pattern.compile(START + Spellings.of(name) + "(?![\\w.-])");
+    return filesWith(name, whole).filter(file -> !configurations.setsOnlyElsewhere(file, whole));
   }
 }

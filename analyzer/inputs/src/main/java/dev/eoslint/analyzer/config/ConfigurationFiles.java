@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -74,6 +75,13 @@ public final class ConfigurationFiles {
                 sources.otherTexts().stream().filter(file -> !file.test()))
             .toList(),
         words);
+  }
+
+  /**
+   * Returns a {@linkplain SourceTree#perhapsSpelling quick test} for files with all these names.
+   */
+  public Predicate<SourceFile> perhapsSpelling(List<String> names) {
+    return sources.perhapsSpelling(names);
   }
 
   /** Returns the text of a file. */

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.source;
 import dev.eoslint.analyzer.source.ignore.TreePath;
 import dev.eoslint.analyzer.source.index.FileBuffer;
 import dev.eoslint.analyzer.source.index.FileBytes;
+import dev.eoslint.analyzer.source.index.LetterFilter;
 import dev.eoslint.analyzer.source.index.WordFilter;
 import dev.eoslint.analyzer.source.index.WordFilter.SoughtText;
 import dev.eoslint.analyzer.source.index.WordMatcher;
@@ -30,6 +31,7 @@ final class Revision {
   private final Map<Derivation<?>, Deferred<?>> derived = new ConcurrentHashMap<>(0);
   private volatile FoundFile origin;
   private volatile @Nullable WordFilter allWords;
+  private volatile @Nullable LetterFilter letters;
   private volatile @Nullable BitSet comments;
   private volatile @Nullable Search lastSearch;
   private volatile WeakReference<@Nullable SourceText> text = new WeakReference<>(null);
@@ -177,6 +179,15 @@ final class Revision {
       lastSearch = search;
     }
     return search.found();
+  }
+
+  boolean maySpell(String name, FileBuffer buffer) {
+    LetterFilter filter = letters;
+    if (filter == null) {
+      filter = LetterFilter.of(content(buffer, true).withAsciiBytes());
+      letters = filter;
+    }
+    return filter.maySpell(name);
   }
 
   private FileBytes searchable(FileBuffer buffer) {

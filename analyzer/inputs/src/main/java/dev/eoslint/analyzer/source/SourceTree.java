@@ -190,6 +190,19 @@ public final class SourceTree {
         .toList();
   }
 
+  /**
+   * Returns a test, for one thread, that all files pass that have each of {@code names} in some
+   * spelling, and a few others. A file is read once for all such tests, and is not decoded.
+   */
+  @Internal
+  public Predicate<SourceFile> perhapsSpelling(List<String> names) {
+    FileBuffer buffer = new FileBuffer();
+    return file -> {
+      Revision revision = reading(file);
+      return names.stream().allMatch(name -> revision.maySpell(name, buffer));
+    };
+  }
+
   /** Returns the files of a kind, sorted by path. */
   public List<SourceFile> files(FileKind kind) {
     return Collections.unmodifiableList(index.get().byKind().getOrDefault(kind, List.of()));

@@ -2,7 +2,6 @@ package dev.eoslint.analyzer.dialect.binding;
 
 import dev.eoslint.analyzer.config.ConfigFile;
 import dev.eoslint.analyzer.config.Stages;
-import dev.eoslint.analyzer.dialect.spi.TextParser;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.jdk.FileHandles;
 import dev.eoslint.analyzer.engine.jdk.ResourceFiles;
@@ -19,14 +18,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /** Finds the file that a library binds. */
-@TextParser
 final class BoundFiles {
   /** Tells the settings of a Kafka application from sample data. */
-  private static final Pattern ABOUT_KAFKA =
-      Pattern.compile("(?i)kafka|bootstrap|brokers|transactional|auto.?commit");
+  private static final List<String> ABOUT_KAFKA =
+      List.of("kafka", "bootstrap", "brokers", "transactional", "auto.commit");
 
   /** The sections that Dropwizard's own class declares. */
   private static final Set<String> INHERITED =

@@ -92,7 +92,7 @@ final class Definitions {
     return Stream.concat(
         read.stream(),
         search
-            .filesWith(anySpelling)
+            .filesWith(key, anySpelling)
             .filter(
                 file ->
                     !Environments.isDevelopmentFile(file)
