@@ -157,6 +157,7 @@ record Closures(Interpreter interpreter) {
         Witnesses.doubt(at.state());
       }
       Witnesses.laterTest(Condition.hidden(), true, () -> true, at.state());
+      LaterElements.ofElement(arguments, at.state());
       results.add(interpreter.rounds().again(() -> apply(closure, arguments, at)));
     }
     Witnesses.laterTest(Condition.hidden(), false, () -> true, at.state());

@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.engine.query.ChangedVariables;
 import dev.eoslint.analyzer.engine.query.ConditionInputs;
 import dev.eoslint.analyzer.engine.query.ExitFlags;
 import dev.eoslint.analyzer.engine.query.LoopVariables;
+import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.engine.state.Sequences;
@@ -16,6 +17,7 @@ import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.state.Widening;
 import dev.eoslint.analyzer.engine.state.Witnesses;
 import dev.eoslint.analyzer.engine.witness.Condition;
+import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.Site;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Interprets one loop statement, and joins the states in which it can be left. Unless {@link
@@ -302,6 +305,9 @@ final class LoopRun {
               loop.iterable().isPresent()
                   || condition.reads(ChangedVariables.in(loop.body(), round.frame().type())),
           state);
+      if (outcome && Witnesses.existIn(state)) {
+        collections(state).forEach(collection -> LaterElements.ofCollection(collection, state));
+      }
     }
   }
 
@@ -310,19 +316,32 @@ final class LoopRun {
         callOwn(elements, "hasNext", loop.site(), interpreter, round)
             .flatMap(more -> callOwn(elements, "next", loop.site(), interpreter, round))
             .orElseGet(() -> Sequences.element(elements, round.state()));
-    if (count > 0 && holdsFollowedObject(value, round.state())) {
-      // Only this element was seen to be added, so nothing shows that a later round meets it again.
-      Witnesses.doubt(round.state());
+    if (count > 0) {
+      LaterElements.ofElement(List.of(value), round.state());
     }
     return count == 0 ? value : anotherLike(value, round.state());
   }
 
-  /**
-   * Returns whether an object of the project holds one whose states are followed, as a producer.
-   */
-  private static boolean holdsFollowedObject(AbstractValue element, State state) {
-    return !state.objects(element, Instance.class).isEmpty()
-        && Sources.reachable(element, state).stream().anyMatch(id -> !state.statuses(id).isEmpty());
+  /** Returns the collections and iterators that the loop runs over, or asks for their end. */
+  private List<AbstractValue> collections(State state) {
+    if (loop.kind() == Statement.LoopKind.FOR_EACH) {
+      return List.of(elements);
+    }
+    return loop.condition().stream()
+        .flatMap(test -> Syntax.partsOf(test).stream())
+        .flatMap(
+            part ->
+                part instanceof Expression.Call call
+                    ? call.scope().stream()
+                    : Stream.ofNullable(
+                        part instanceof Expression.Select field && field.name().equals("length")
+                            ? field.scope()
+                            : null))
+        .filter(scope -> scope.variableName().isPresent())
+        .map(
+            scope ->
+                interpreter.evaluate(scope, round.with(state.fork()).with(round.exits().nested())))
+        .toList();
   }
 
   /** The second round gets another object than the first one, unless its states are followed. */
