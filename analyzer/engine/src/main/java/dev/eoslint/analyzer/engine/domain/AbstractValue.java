@@ -158,8 +158,19 @@ public sealed interface AbstractValue {
    *
    * @param question the id of the object that stands for the query
    * @param negated whether the value says yes when the answer is no
+   * @param quantity whether the value is a number, such as an offset, which code keeps for later
    */
-  record Reply(int question, boolean negated) {}
+  record Reply(int question, boolean negated, boolean quantity) {
+    /** Creates the mark of an answer. */
+    public Reply(int question, boolean negated) {
+      this(question, negated, /* quantity= */ false);
+    }
+  }
+
+  /** Returns whether this is a {@linkplain Reply#quantity quantity} as it was read. */
+  default boolean isQuantity() {
+    return reply().filter(Reply::quantity).isPresent();
+  }
 
   /** Returns the first call that returned this unknown value, to explain why it is unknown. */
   default Optional<Site> lostAt() {
@@ -415,11 +426,22 @@ public sealed interface AbstractValue {
             .toList());
   }
 
-  /** A value that is replaced by {@code null} when it is absent still says the same. */
+  /**
+   * Returns the one reply among several values. A value that is replaced by {@code null} when it is
+   * absent still says the same, and so does a quantity beside the value that its variable began
+   * with.
+   */
   private static Optional<Reply> onlyReply(List<AbstractValue> alternatives) {
     List<AbstractValue> present =
         alternatives.stream().filter(each -> !(each instanceof Null)).toList();
-    return present.size() == 1 ? present.get(0).reply() : Optional.empty();
+    if (present.size() == 1) {
+      return present.get(0).reply();
+    }
+    Optional<AbstractValue> quantity =
+        present.stream().filter(AbstractValue::isQuantity).findFirst();
+    return quantity
+        .filter(any -> present.stream().allMatch(it -> it.isQuantity() || it.sources().isEmpty()))
+        .flatMap(AbstractValue::reply);
   }
 
   /**

@@ -133,6 +133,7 @@ record MapLookups(ConfigMap map, Invocation call) {
         MapKeys.name(key, call.state())
             .map(map.entries()::get)
             .map(Entry::value)
+            .or(map::quantity)
             .orElseGet(AbstractValue::opaque),
         call.state());
   }
@@ -231,6 +232,7 @@ record MapLookups(ConfigMap map, Invocation call) {
                   .as(Sequence.Shape.IMMUTABLE_SET));
     }
     return oneOfTheCode(AbstractValue.opaque())
+        .or(map::quantity)
         .filter(any -> !call.method().equals("keySet"))
         .map(
             code ->
@@ -277,6 +279,6 @@ record MapLookups(ConfigMap map, Invocation call) {
         objects.stream().map(AbstractValue::typeIfOpaque).distinct().toList();
     return types.size() == 1 && map.entries().isEmpty()
         ? new AbstractValue.Opaque(types.get(0), AbstractValue.union(objects))
-        : AbstractValue.opaque();
+        : map.quantity().orElseGet(AbstractValue::opaque);
   }
 }

@@ -178,8 +178,10 @@ final class MapSemantics implements LibrarySemantics {
     return switch (invocation.method()) {
       case "put", "setProperty" ->
           new Effect(put(map, key, value, invocation), lookups.previous(key));
-      case "replace" -> new Effect(replace(map, key, invocation), lookups.previous(key));
-      case "replaceAll" -> new Effect(map.withUnknownValues(), forEach(key, lookups, invocation));
+      case "replace" ->
+          new Effect(replace(map.recomputed(), key, invocation), lookups.previous(key));
+      case "replaceAll" ->
+          new Effect(map.recomputed().withUnknownValues(), forEach(key, lookups, invocation));
       case "merge" -> {
         invocation.run(
             invocation.argumentOrOpaque(2),
@@ -229,7 +231,7 @@ final class MapSemantics implements LibrarySemantics {
         .map(changed -> ScalarType.of(key).isNumeric() ? changed.escaped() : changed)
         .orElseGet(
             () ->
-                (key.asValue() instanceof Value.Composite
+                (key.asValue() instanceof Value.Composite && !value.isQuantity()
                         ? map.incomplete().escaped()
                         : map.withOther(value))
                     .lostAt(
@@ -247,7 +249,11 @@ final class MapSemantics implements LibrarySemantics {
 
   /** A value that is merged under a key that was not there is put as it is. */
   private static ConfigMap merge(ConfigMap map, AbstractValue key, AbstractValue value) {
-    return key.text().map(map::withUnknown).orElseGet(() -> map.withOther(value)).incomplete();
+    ConfigMap before = value.isQuantity() ? map : map.recomputed();
+    return key.text()
+        .map(before::withUnknown)
+        .orElseGet(() -> before.withOther(value))
+        .incomplete();
   }
 
   private static ConfigMap replace(ConfigMap map, AbstractValue key, Invocation invocation) {

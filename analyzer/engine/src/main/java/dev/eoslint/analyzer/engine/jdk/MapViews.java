@@ -184,7 +184,8 @@ final class MapViews implements LibrarySemantics {
     if (!call.isOn(Sequences.ENTRY) && call.type().isPresent()) {
       return Optional.empty();
     }
-    for (int object : state.objectIds()) {
+    for (int object : List.copyOf(state.objectIds())) {
+      change(object, ConfigMap::recomputed, call);
       state
           .object(object, Sequence.class)
           .flatMap(Sequence::listing)

@@ -83,6 +83,20 @@ public record ConfigMap(
     return others.stream().filter(each -> !each.equals(THROUGH_ALIAS));
   }
 
+  /** Returns the quantity that it keeps for each key, such as a partition's last offset. */
+  public Optional<AbstractValue> quantity() {
+    return others.size() < MOST_OTHERS && others.stream().anyMatch(AbstractValue::isQuantity)
+        ? Optional.of(AbstractValue.join(knownOthers().toList())).filter(AbstractValue::isQuantity)
+        : Optional.empty();
+  }
+
+  /** Returns this map after code has computed other values from its {@link #quantity}. */
+  public ConfigMap recomputed() {
+    return quantity()
+        .map(kept -> withOther(AbstractValue.derivedFrom(kept.sources())))
+        .orElse(this);
+  }
+
   ConfigMap withValues(UnaryOperator<AbstractValue> change) {
     Map<String, Entry> changed = new LinkedHashMap<>(entries);
     changed.replaceAll(

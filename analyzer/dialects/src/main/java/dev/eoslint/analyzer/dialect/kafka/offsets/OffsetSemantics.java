@@ -50,6 +50,12 @@ public record OffsetSemantics(FactCollector facts) {
               ? AbstractValue.of(
                   new Value.Random(Handling.OFFSET_OF_COPY, List.of(invocation.site())))
               : offset(invocation));
+    } else if (invocation.method().equals("longValue")
+        || invocation.calls("java.lang.Long", "valueOf")) {
+      return invocation
+          .receiver()
+          .or(() -> invocation.argument(0))
+          .filter(AbstractValue::isQuantity);
     } else if (invocation.calls(KafkaTypes.CONSUMER_RECORDS, "nextOffsets")) {
       return Optional.of(AbstractValue.derivedFrom(invocation.derivedResult().sources()));
     } else if (invocation.calls(KafkaTypes.GROUP_METADATA, "groupId")) {
@@ -96,7 +102,10 @@ public record OffsetSemantics(FactCollector facts) {
     int offset = marker(invocation);
     Set<Integer> marked = new TreeSet<>(sources);
     marked.add(offset);
-    return new Opaque(Optional.empty(), marked, Optional.of(new Reply(offset, false)));
+    return new Opaque(
+        Optional.empty(),
+        marked,
+        Optional.of(new Reply(offset, /* negated= */ false, /* quantity= */ true)));
   }
 
   /** One object stands for all offsets that are read at one place. */
