@@ -36,7 +36,20 @@ record SafeSetting(MainSetting setting, String value, String subject, String cau
     return application.consumers().stream()
             .anyMatch(each -> each.creation().equals(consumer.creation()))
         ? "Set %s to the constant %s, after all other settings of the consumer%s."
-            .formatted(setting.key(), value, caution)
+            .formatted(propertyOf(consumer), value, caution)
         : REVIEW;
+  }
+
+  /**
+   * Returns the framework's property for a key that nothing sets yet, or else the key. A framework
+   * may drop the key from the block that has the consumer's other settings.
+   */
+  private String propertyOf(Consumer consumer) {
+    return consumer.configs().stream()
+        .filter(config -> config.unseen().isEmpty() && !config.mentions(setting.key()))
+        .flatMap(config -> config.naming().stream())
+        .map(naming -> naming.propertyFor(setting.key()))
+        .findFirst()
+        .orElse(setting.key());
   }
 }

@@ -48,7 +48,13 @@ public record BinderSettings(Binders binders, ConfigConstants constants) {
                 "the Kafka binder sets it"));
     return config(ClientRole.CONSUMER, settings, defaults, view)
         .withIgnored(BootSettings.deadIsolation(view.binder()))
-        .withNaming(naming(view, "consumer", Map.of()));
+        .withNaming(
+            naming(
+                view,
+                "consumer",
+                Map.of(
+                    AUTO_COMMIT,
+                    BindingView.KAFKA + ".default.consumer.configuration." + AUTO_COMMIT)));
   }
 
   /** Returns the configuration of the binding's producer: with transactions, that of the binder. */
