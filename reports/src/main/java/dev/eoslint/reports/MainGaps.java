@@ -61,13 +61,16 @@ final class MainGaps {
   }
 
   /**
-   * Returns up to three gaps that no item of a main check stands for, the weightiest first. Among
-   * equals, each cause gets its turn.
+   * Returns up to three gaps that no item of a main check stands for and nobody has accepted, the
+   * weightiest first. Among equals, each cause gets its turn.
    */
   static List<CoverageGap> of(LintResult result) {
     NamedItems items = new NamedItems(result);
+    AnsweredGaps answered = new AnsweredGaps(result, /* failOnGaps= */ false);
     List<CoverageGap> gaps =
-        result.coverage().gaps().stream().filter(gap -> !items.standFor(gap)).toList();
+        result.coverage().gaps().stream()
+            .filter(gap -> !items.standFor(gap) && !answered.contains(gap))
+            .toList();
     return gaps.isEmpty() ? gaps : new MainGaps(result).among(gaps);
   }
 

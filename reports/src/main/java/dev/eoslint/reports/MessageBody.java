@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
 
+import dev.eoslint.analyzer.lint.account.MainCheckAccount;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.RelatedSite;
 import dev.eoslint.analyzer.rule.Remedy;
@@ -52,7 +53,19 @@ final class MessageBody {
         new Paragraph(labeled(group.review().isPresent() ? "see" : "why", group.why()), ""));
     paragraphs.add(Paragraph.always(lines(background)));
     paragraphs.addAll(fixes());
+    paragraphs.add(new Paragraph(whereToSuppress(), ""));
     return paragraphs;
+  }
+
+  /** Returns a hint for a message that stands at a cause, where no suppression has an effect. */
+  private String whereToSuppress() {
+    return group.cause().isEmpty()
+            || group.rules().contains(MainCheckAccount.RULE)
+            || group.members().stream().anyMatch(member -> member.site().equals(group.site()))
+        ? ""
+        : note(
+            "To accept a place, put '// eoslint:ignore[%s] <reason>' above it."
+                .formatted(group.first().rule()));
   }
 
   /** Returns only the places and what to do there. */
