@@ -35,7 +35,7 @@ import java.util.List;
     warningIf = "the loop seeks back, but not on every path or not to all aborted records",
     infoIf =
         "code that is not in the sources may seek back, or a listener container only skips the records of a fenced transaction",
-    evidence = EvidenceClass.UNPROVEN,
+    evidence = {EvidenceClass.UNCONFIRMED, EvidenceClass.UNPROVEN},
     confidence = Confidence.HIGH,
     showsFailure = true,
     tags = {"consumer", "transactions", "offsets"})

@@ -35,7 +35,7 @@ import java.util.function.Predicate;
     since = "0.1.0",
     severity = Severity.WARNING,
     infoIf = "the loss depends on code or a condition that eoslint could not decide",
-    evidence = EvidenceClass.UNPROVEN,
+    evidence = {EvidenceClass.UNCONFIRMED, EvidenceClass.UNPROVEN},
     confidence = Confidence.HIGH,
     showsFailure = true,
     tags = {"producer", "transactions", "errors"})

@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.HarmContext;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.PollingFault;
+import dev.eoslint.analyzer.model.Proof;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.EvidenceTable;
 import dev.eoslint.analyzer.rule.Problem;
@@ -90,7 +91,11 @@ final class EvidenceIndex {
     } else if (hazard instanceof DeliveryHazard.RepeatedWrite) {
       return Optional.of(EvidenceClass.REPEATED_WRITE);
     } else if (hazard instanceof DeliveryHazard.ProvenHarm harm) {
-      return harm.context().flatMap(EvidenceIndex::of).or(() -> of(harm));
+      return harm.context()
+          // A catch block that a run has got through has the class that the search gave it.
+          .filter(context -> context != FailureHandler.CATCH || harm.counterexample().isEmpty())
+          .flatMap(EvidenceIndex::of)
+          .or(() -> of(harm));
     }
     return hazard instanceof DeliveryHazard.SplitWrite
         ? Optional.of(EvidenceClass.DUAL_WRITE)
@@ -131,7 +136,13 @@ final class EvidenceIndex {
     RuleInfo info = rule.getClass().getAnnotation(RuleInfo.class);
     List<EvidenceClass> ofRule = info == null ? List.of() : takenBy(info);
     return problems.stream()
-        .map(problem -> classOf(problem, ofRule).map(problem::withEvidence).orElse(problem))
+        .map(
+            problem ->
+                classOf(problem, ofRule)
+                    // A proof from the producer's states needs no simulated run.
+                    .filter(any -> problem.proof().filter(Proof::isComplete).isEmpty())
+                    .map(problem::withEvidence)
+                    .orElse(problem))
         .toList();
   }
 

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Decides, for one pipeline, which suspects (places that look as if they lose a record) and which
@@ -318,7 +319,10 @@ public final class Decision {
                 candidate.map(SuspectCandidate::form).orElse(Suspect.Form.CALL)));
   }
 
-  /** Of the losses that matter as much as the reported one, the best evidence counts. */
+  /**
+   * Of the losses that matter as much as the reported one, the best evidence counts. No class is
+   * better than any.
+   */
   private Optional<EvidenceClass> evidenceOf(
       Loss reported, List<Loss> same, Optional<SuspectCandidate> candidate) {
     Stake stake = weights.stakeOf(reported);
@@ -328,8 +332,9 @@ public final class Decision {
                 loss.cause() == reported.cause()
                     && weights.stakeOf(loss) == stake
                     && sharedCauses.of(loss, losses).isEmpty())
-        .flatMap(loss -> new LossEvidence(code).of(loss, candidate).stream())
-        .min(Comparator.naturalOrder());
+        .map(loss -> new LossEvidence(code).of(loss, candidate))
+        .min(Comparator.comparingInt(evidence -> evidence.map(Enum::ordinal).orElse(-1)))
+        .flatMap(Function.identity());
   }
 
   private void record(SuspectCandidate candidate, Outcome outcome, String reason) {

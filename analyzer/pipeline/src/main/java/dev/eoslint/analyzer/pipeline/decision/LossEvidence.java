@@ -18,11 +18,11 @@ record LossEvidence(FlowCode code) {
 
   /**
    * Returns the class of a loss, given the suspect at its place. A misuse of a Kafka transaction
-   * has none, since a broker proof settles it.
+   * has none once a simulated run shows it, since a broker proof settles what follows from it.
    */
   Optional<EvidenceClass> of(Loss loss, Optional<SuspectCandidate> suspect) {
     boolean confirmed = loss.isFound() && loss.violation().doubt().isEmpty();
-    return byCause(loss, suspect).map(evidence -> confirmed ? evidence : EvidenceClass.UNCONFIRMED);
+    return confirmed ? byCause(loss, suspect) : Optional.of(EvidenceClass.UNCONFIRMED);
   }
 
   private Optional<EvidenceClass> byCause(Loss loss, Optional<SuspectCandidate> suspect) {
