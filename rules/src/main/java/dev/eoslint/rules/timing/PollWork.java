@@ -42,7 +42,7 @@ record PollWork(
     }
     long all = waits.stream().mapToLong(PollWork::time).sum() * records.get().number();
     boolean tooLong = all > interval.get().number();
-    return tooLong && !outlivesTimeout(waits, all, writing)
+    return tooLong && !outlivesTimeout(waits, records.get().number(), writing)
         ? waits.stream()
             .max(Comparator.comparingLong(PollWork::time))
             .map(longest -> new PollWork(longest, all, records.get(), interval.get(), transaction))
@@ -52,7 +52,7 @@ record PollWork(
   private static List<Wait> waits(TransactionScope transaction) {
     Map<Object, Wait> byPlace = new LinkedHashMap<>();
     transaction.waits().stream()
-        .filter(wait -> wait.forEachRecord() && !wait.conditional() && time(wait) > 0)
+        .filter(wait -> wait.delaysPollForEachRecord() && time(wait) > 0)
         .forEach(wait -> byPlace.putIfAbsent(List.of(wait.site(), wait.path()), wait));
     return new ArrayList<>(byPlace.values());
   }
@@ -61,9 +61,11 @@ record PollWork(
     return wait.length() instanceof Length.Exactly exactly ? exactly.milliseconds() : 0;
   }
 
-  /** Work that is too long for the transaction has a rule of its own. */
+  /** Returns whether the waits are too long for one transaction, which has a rule of its own. */
   private static boolean outlivesTimeout(
-      List<Wait> waits, long all, List<ConfiguredClient> writing) {
+      List<Wait> waits, long records, List<ConfiguredClient> writing) {
+    long all =
+        waits.stream().mapToLong(wait -> time(wait) * (wait.forEachRecord() ? records : 1)).sum();
     return waits.stream().anyMatch(Wait::afterFirstWrite)
         && writing.stream()
             .flatMap(producer -> producer.amount(Keys.TRANSACTION_TIMEOUT).stream())

@@ -325,22 +325,23 @@ record ClientEvidence(Flow flow, Surroundings surroundings) {
     if (flow.origin().kind() != Flow.Kind.LISTENER) {
       return Grounds.NONE;
     }
-    long limit =
-        Math.min(
-            number(producer, "transaction.timeout.ms", 60_000),
-            flow.consumer()
-                .map(consumer -> number(consumer, "max.poll.interval.ms", 300_000))
-                .orElse(Long.MAX_VALUE));
+    long interval =
+        flow.consumer()
+            .map(consumer -> number(consumer, "max.poll.interval.ms", 300_000))
+            .orElse(Long.MAX_VALUE);
+    long limit = Math.min(number(producer, "transaction.timeout.ms", 60_000), interval);
     long records =
         flow.consumer().map(consumer -> number(consumer, "max.poll.records", 500)).orElse(1L);
     long total = 0;
+    long ofPoll = 0;
     for (Wait wait : surroundings.waitsAround(output.site())) {
       long once =
           wait.length() instanceof Wait.Length.Exactly exactly
               ? Math.min(exactly.milliseconds(), limit)
               : 0;
       total += wait.forEachRecord() ? once * records : once;
-      if (total >= limit) {
+      ofPoll += wait.delaysPollForEachRecord() ? once * records : 0;
+      if (total >= limit || ofPoll > interval) {
         return Grounds.open(
                 Doubt.LOSS,
                 wait.site(),

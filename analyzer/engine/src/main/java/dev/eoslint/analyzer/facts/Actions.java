@@ -33,7 +33,8 @@ public final class Actions {
           wait.afterFirstWrite(),
           wait.forEachRecord(),
           wait.conditional(),
-          path);
+          path,
+          wait.delaysPollForEachRecord());
     } else if (action instanceof CollectedBatch batch) {
       return new CollectedBatch(batch.site(), batch.records(), path);
     } else if (action instanceof CountedCommit commit) {

@@ -37,6 +37,7 @@ public final class ScopeFact implements Frame.WatchedScope {
   private boolean sendsOffsets;
   private boolean opensLast;
   private boolean begunLazily;
+  private boolean begunForEachRecord;
   private boolean offByDefault;
   private final Set<Integer> offsetOwners = new TreeSet<>();
   private final Set<Integer> possibleConsumers = new TreeSet<>();
@@ -208,6 +209,15 @@ public final class ScopeFact implements Frame.WatchedScope {
 
   public void markBegunLazily() {
     begunLazily = true;
+  }
+
+  /** Returns whether a container runs it for each record of a poll before it polls again. */
+  public boolean isBegunForEachRecord() {
+    return begunForEachRecord;
+  }
+
+  public void markBegunForEachRecord() {
+    begunForEachRecord = true;
   }
 
   /** Returns whether it only begins where the deployment changes the default of a flag. */

@@ -86,7 +86,11 @@ record Inputs(
     if (!reactive && !transactional && failures.dropsByDefault(input, entry, failure)) {
       trace.handling().dropsByDefault(entry, failure.wording().of(Wording.Mistake.DROPPED_RECORD));
     }
-    call.run(open(input, consumer, entry, transactional));
+    Frame.EnclosingScope scope = open(input, consumer, entry, transactional);
+    if (scope instanceof ScopeFact transaction && !reactive && takesSingleRecords(input)) {
+      transaction.markBegunForEachRecord();
+    }
+    call.run(scope);
 
     InputJudgement judgement =
         new InputJudgement(binders, input, listener, trace, mode, transactional);
@@ -115,6 +119,13 @@ record Inputs(
 
   static boolean takesBatches(Binding input) {
     return input.always(view -> BindingView.is(view.common("consumer.batch-mode"), "true"));
+  }
+
+  private static boolean takesSingleRecords(Binding input) {
+    return input.always(
+        view ->
+            view.common("consumer.batch-mode").isEmpty()
+                || BindingView.is(view.common("consumer.batch-mode"), "false"));
   }
 
   private Frame.EnclosingScope open(

@@ -1,15 +1,19 @@
 package dev.eoslint.analyzer.dialect.timing;
 
+import dev.eoslint.analyzer.dialect.kafka.typestate.ConsumerTypestate;
 import dev.eoslint.analyzer.dialect.kafka.typestate.InTransaction;
 import dev.eoslint.analyzer.dialect.kafka.typestate.OpenTransactions;
 import dev.eoslint.analyzer.dialect.kafka.typestate.TransactionClock;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.facts.Delivery;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.ScopeFact;
+import dev.eoslint.analyzer.ir.Statement;
+import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Wait;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -106,7 +110,44 @@ final class WaitSemantics implements LibrarySemantics {
             TransactionClock.mayRun(transaction, invocation.state()),
             records.isPresent(),
             conditional,
-            transaction.pathFrom(frame.path())));
+            transaction.pathFrom(frame.path()),
+            records.isPresent()
+                ? !conditional
+                : isInEachRecordsTransaction(transaction, invocation)));
+  }
+
+  /**
+   * Returns whether the polling thread runs {@code transaction} for each record of a poll, and
+   * makes the call each time. A loop in between may have no round.
+   */
+  private boolean isInEachRecordsTransaction(ScopeFact transaction, Invocation invocation) {
+    Frame frame = invocation.frame();
+    if (frame.isPerhapsRun()) {
+      return false;
+    } else if (transaction.isBegunForEachRecord()) {
+      return frame.loops().isEmpty()
+          && frame.conditions().isEmpty()
+          && frame.detachments() == 0
+          && !followsExit(invocation, Optional.empty());
+    }
+    return overRecords(frame.iterations(), frame)
+            .filter(records -> frame.conditions().size() == records.conditions())
+            .filter(records -> !followsExit(invocation, Optional.of(records.loop())))
+            .isPresent()
+        && invocation.state().allStatuses(ConsumerTypestate.Polled.class).stream()
+            .anyMatch(poll -> poll.detachments() == frame.detachments());
+  }
+
+  /**
+   * Returns whether an earlier statement can skip the call, within {@code loop} if there is one.
+   * The conditions of a frame are only those around the call.
+   */
+  private static boolean followsExit(Invocation call, Optional<Site> loop) {
+    return CallStack.around(call.site(), call.frame()).stream()
+        .takeWhile(level -> loop.filter(level.statement().site()::contains).isEmpty())
+        .flatMap(CallStack.Enclosing::earlierStatements)
+        .flatMap(earlier -> TreeWalk.find(Statement.class, earlier))
+        .anyMatch(each -> each instanceof Statement.Return || each instanceof Statement.Continue);
   }
 
   /** Returns the innermost loop if it goes over records that a consumer polled. */

@@ -31,6 +31,13 @@ public final class CallStack {
           && attempt.finallyBlock().filter(block -> block.site().contains(call)).isPresent();
     }
 
+    /** Returns the statements before the call, if this is a block. */
+    public Stream<Statement> earlierStatements() {
+      return statement instanceof Statement.Block block
+          ? block.statements().stream().takeWhile(each -> !each.site().contains(call))
+          : Stream.empty();
+    }
+
     /** Returns the handlers of this statement after which the code can go on if the call fails. */
     public Stream<Statement.Catch> recoveringHandlers() {
       return statement instanceof Statement.Try attempt && attempt.body().site().contains(call)
@@ -52,13 +59,7 @@ public final class CallStack {
    * Returns the statements that precede {@code site} in its blocks, and in those of its callers.
    */
   public static Stream<Statement> before(Site site, Frame frame) {
-    return around(site, frame).stream()
-        .flatMap(
-            level ->
-                level.statement() instanceof Statement.Block block
-                    ? block.statements().stream()
-                        .takeWhile(each -> !each.site().contains(level.call()))
-                    : Stream.empty());
+    return around(site, frame).stream().flatMap(Enclosing::earlierStatements);
   }
 
   private static void collect(Site call, Frame frame, List<Enclosing> found) {

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.spring.delivery;
 
 import dev.eoslint.analyzer.dialect.inject.Execution;
+import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
 import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotation;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
@@ -45,11 +46,13 @@ public record ListenerContainer(
   }
 
   /** Returns whether it passes on one record at a time. A list can also be one record's value. */
-  Answer takesSingleRecords() {
+  public Answer takesSingleRecords() {
     if (batches) {
       return Answer.FAILS;
     }
-    return method.parameterTypes().anyMatch(type -> type.is("java.util.List"))
+    return method
+            .parameterTypes()
+            .anyMatch(type -> type.is("java.util.List") || type.is(KafkaTypes.CONSUMER_RECORDS))
         ? Answer.UNKNOWN
         : Answer.HOLDS;
   }

@@ -21,6 +21,7 @@ import dev.eoslint.analyzer.facts.PipelineFact;
 import dev.eoslint.analyzer.facts.ScopeFact;
 import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.CoverageGap;
+import dev.eoslint.analyzer.model.Precondition.Answer;
 import dev.eoslint.analyzer.model.ShareUse;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionScope;
@@ -109,10 +110,14 @@ public final class SpringListeners {
     created.add(consumer);
     Frame.EnclosingScope scope = scope(listener, container, consumer, at);
     Optional<Replies.Reply> reply = new Replies(producers, consumers).of(listener, container, at);
-    FlowFact flow = deliveries.startExecution(describe(listener, container, consumer, at), at);
+    ListenerContainer described = describe(listener, container, consumer, at);
+    FlowFact flow = deliveries.startExecution(described, at);
     flow.note(containers.doubts(listener, container, at));
     Optional<ScopeFact> transaction =
         Optional.of(scope).filter(ScopeFact.class::isInstance).map(ScopeFact.class::cast);
+    if (described.takesSingleRecords() == Answer.HOLDS) {
+      transaction.ifPresent(ScopeFact::markBegunForEachRecord);
+    }
     reply.ifPresent(result -> Replies.state(result, transaction, flow));
     interpreter.runRoot(listener.bean(), listener.method(), List.of(scope));
     reply

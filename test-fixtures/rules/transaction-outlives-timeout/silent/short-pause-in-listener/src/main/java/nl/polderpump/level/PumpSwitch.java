@@ -16,7 +16,7 @@ class PumpSwitch {
   @KafkaListener(topics = "water-levels", groupId = "pump-switch")
   void onLevel(String level) throws InterruptedException {
     kafka.send("pump-commands", level);
-    Thread.sleep(2_000);
+    Thread.sleep(2_000); // expect: poll-interval-shorter-than-transaction
     kafka.send("pump-commands", "check");
   }
 }

@@ -1,0 +1,20 @@
+package com.acme.harbor;
+
+import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.stereotype.Component;
+
+@Component
+class Crane {
+  private final KafkaTemplate<String, String> template;
+
+  Crane(KafkaTemplate<String, String> template) {
+    this.template = template;
+  }
+
+  @KafkaListener(topics = "arrivals")
+  public void unload(String ship) throws InterruptedException {
+    Thread.sleep(700); // expect: poll-interval-shorter-than-transaction
+    template.send("unloaded", ship);
+  }
+}

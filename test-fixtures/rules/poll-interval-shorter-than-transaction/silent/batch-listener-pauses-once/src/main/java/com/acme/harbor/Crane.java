@@ -1,0 +1,23 @@
+package com.acme.harbor;
+
+import java.util.List;
+import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.stereotype.Component;
+
+@Component
+class Crane {
+  private final KafkaTemplate<String, String> template;
+
+  Crane(KafkaTemplate<String, String> template) {
+    this.template = template;
+  }
+
+  @KafkaListener(topics = "arrivals")
+  public void unload(List<String> ships) throws InterruptedException {
+    Thread.sleep(2_000);
+    for (String ship : ships) {
+      template.send("unloaded", ship);
+    }
+  }
+}

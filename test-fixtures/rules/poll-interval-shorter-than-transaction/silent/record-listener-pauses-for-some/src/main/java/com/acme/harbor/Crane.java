@@ -1,0 +1,29 @@
+package com.acme.harbor;
+
+import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.stereotype.Component;
+
+@Component
+class Crane {
+  private final KafkaTemplate<String, String> template;
+
+  Crane(KafkaTemplate<String, String> template) {
+    this.template = template;
+  }
+
+  @KafkaListener(topics = "arrivals")
+  public void unload(String ship) throws InterruptedException {
+    if (ship.startsWith("tanker")) {
+      Thread.sleep(2_000);
+    }
+    for (String hold : ship.split(",")) {
+      Thread.sleep(2_000);
+    }
+    template.send("unloaded", ship);
+    if (!ship.endsWith("!")) {
+      return;
+    }
+    Thread.sleep(2_000);
+  }
+}
