@@ -54,7 +54,12 @@ public final class InitTransactionsRepeated implements Rule {
             .withWhy(
                 "The second call throws %s."
                     .formatted(ForbiddenCalls.exception(call.site(), application)))
-            .withFix("Call initTransactions() only once, right after creating the producer.");
+            .withFix(
+                call.producer()
+                        .filter(producer -> producer.framework().managesClients())
+                        .isPresent()
+                    ? "Remove the call: the framework initializes its transactional producers."
+                    : "Call initTransactions() only once, right after creating the producer.");
     for (ProducerState.Ready ready : call.before(ProducerState.Ready.class)) {
       problem = problem.withRelated(ready.since(), "%s() succeeded".formatted(ready.by().method()));
     }

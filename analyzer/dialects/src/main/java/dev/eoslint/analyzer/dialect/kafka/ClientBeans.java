@@ -12,6 +12,7 @@ import dev.eoslint.analyzer.engine.spi.Engine;
 import dev.eoslint.analyzer.engine.spi.FrameworkModel;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.TypeName;
@@ -29,14 +30,19 @@ import java.util.Set;
 /**
  * Gives an injected producer or consumer the settings of the bean that it is.
  *
- * <p>Its protocol state stays that of a client from outside, since any other bean may have used it
+ * <p>Of its protocol state, only an initialization is kept, since any other bean may have used it
  * before.
  */
 final class ClientBeans implements FrameworkModel {
 
   private final ModuleContext module;
   private final Map<Set<String>, List<MethodSymbol>> makers = new HashMap<>();
-  private final Map<MethodSymbol, Optional<ClientFact>> made = new HashMap<>();
+  private final Map<MethodSymbol, Optional<Made>> made = new HashMap<>();
+
+  /**
+   * The client of a bean method, and the state in which other beans find it if it is a producer.
+   */
+  private record Made(ClientFact client, Typestate status) {}
 
   ClientBeans(ModuleContext module) {
     this.module = module;
@@ -83,9 +89,9 @@ final class ClientBeans implements FrameworkModel {
             client -> {
               int id = state.allocate(new LibraryObject(type, Optional.empty(), Map.of()));
               if (producer) {
-                state.setStatus(id, new ProducerTypestate.Unseen());
+                state.setStatus(id, client.status());
               }
-              module.facts().attach(id, client);
+              module.facts().attach(id, client.client());
               return new AbstractValue.Reference(id);
             })
         .or(
@@ -119,11 +125,28 @@ final class ClientBeans implements FrameworkModel {
   }
 
   /** Runs a bean method once for the unit. While it runs, it has no client, which ends a cycle. */
-  private Optional<ClientFact> clientOf(MethodSymbol maker, Execution at) {
+  private Optional<Made> clientOf(MethodSymbol maker, Execution at) {
     if (!made.containsKey(maker)) {
       made.put(maker, Optional.empty());
-      made.put(maker, InjectedBeans.make(maker, at).onlyObject().flatMap(module.facts()::client));
+      made.put(
+          maker,
+          InjectedBeans.make(maker, at)
+              .onlyObject()
+              .flatMap(
+                  id ->
+                      module
+                          .facts()
+                          .client(id)
+                          .map(client -> new Made(client, lasting(at.state().statuses(id))))));
     }
     return made.getOrDefault(maker, Optional.empty());
+  }
+
+  /** Returns what still holds of a producer's states after other beans have used it. */
+  private static Typestate lasting(Set<Typestate> statuses) {
+    return statuses.size() == 1
+            && statuses.iterator().next() instanceof ProducerTypestate.Ready ready
+        ? ready.afterOtherMethods()
+        : new ProducerTypestate.Unseen();
   }
 }

@@ -89,7 +89,7 @@ final class SpringApplication implements DialectSession {
         deliveries.semantics(),
         new BoundFactories(beans, boot, producers, module.facts()),
         containers,
-        new SpringKafkaSemantics(module, producers),
+        new SpringKafkaSemantics(module, beans, producers),
         new ConfigLookups(module.configurations()),
         events,
         new Synchronizations(),

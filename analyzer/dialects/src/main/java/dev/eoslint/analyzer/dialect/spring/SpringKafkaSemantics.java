@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.spring;
 
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
+import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringNames;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.dialect.spring.boot.BootPropertiesSemantics;
@@ -25,13 +26,13 @@ final class SpringKafkaSemantics implements ThirdPartySemantics {
   private final ContainerSemantics containers;
   private final List<LibrarySemantics> parts;
 
-  SpringKafkaSemantics(ModuleContext module, ProducerFactories producers) {
+  SpringKafkaSemantics(ModuleContext module, SpringBeans beans, ProducerFactories producers) {
     FactCollector facts = module.facts();
     this.configurations = module.configurations();
     this.containers = new ContainerSemantics(facts);
     this.parts =
         List.of(
-            new FactorySemantics(configurations, producers, facts),
+            new FactorySemantics(module, beans, producers),
             new TemplateSemantics(module),
             containers,
             new AcknowledgmentSemantics(facts),

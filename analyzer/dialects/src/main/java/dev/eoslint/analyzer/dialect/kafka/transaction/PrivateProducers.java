@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.dialect.kafka.transaction;
 
 import dev.eoslint.analyzer.engine.query.Reporting;
 import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
@@ -9,6 +10,7 @@ import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.model.ProducerCall;
 import dev.eoslint.analyzer.model.Site;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Tells when no other method can have left a transaction open on the producer in a field. */
@@ -19,7 +21,7 @@ final class PrivateProducers {
    * Returns whether {@code call} is on a producer that never leaves its class, and that is outside
    * a transaction whenever the class is entered.
    */
-  static boolean isIdleOnEntry(Invocation call) {
+  static boolean isIdleOnEntry(int producer, Invocation call) {
     TypeDeclaration type = call.frame().type().declaration();
     return call.frame().type().outer().isEmpty()
         && call.frame().detachments() == 0
@@ -27,7 +29,23 @@ final class PrivateProducers {
             .filter(written -> written.site().equals(call.site()))
             .flatMap(written -> written.scope().stream())
             .map(receiver -> new ProducerHolders(receiver, call.frame().type()))
-            .anyMatch(holders -> holders.areConfined() && endsEachTransaction(holders));
+            .anyMatch(holders -> holders.areKeptInside() && isIdle(holders, producer, call));
+  }
+
+  /**
+   * Returns whether no transaction stays open. Code that gives the class its producer may keep it
+   * too, so then no source may begin any.
+   */
+  private static boolean isIdle(ProducerHolders holders, int producer, Invocation call) {
+    Optional<Site> creation =
+        call.state().object(producer, LibraryObject.class).flatMap(LibraryObject::creation);
+    return holders.areFilledInside(creation)
+        ? endsEachTransaction(holders)
+        : call.frame()
+            .type()
+            .project()
+            .matteringContaining(List.of(ProducerCall.Kind.BEGIN.method()))
+            .isEmpty();
   }
 
   private static boolean endsEachTransaction(ProducerHolders holders) {

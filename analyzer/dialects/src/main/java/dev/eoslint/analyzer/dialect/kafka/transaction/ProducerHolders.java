@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.LocalSymbol;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
@@ -61,11 +62,18 @@ final class ProducerHolders {
     }
   }
 
-  /** Returns whether the class creates the producer, and no other code can get it. */
-  boolean areConfined() {
-    return !holders.isEmpty()
-        && holders.stream().allMatch(holder -> isFilledInside(holder) && isPrivate(holder))
-        && areUsedInside();
+  /** Returns whether no other code can get the producer from the class. */
+  boolean areKeptInside() {
+    return !holders.isEmpty() && holders.stream().allMatch(this::isPrivate) && areUsedInside();
+  }
+
+  /**
+   * Returns whether the class creates the producer, and gets none from other code.
+   *
+   * @param creation the call that is seen to have made it, which may be that of a factory
+   */
+  boolean areFilledInside(Optional<Site> creation) {
+    return holders.stream().allMatch(holder -> isFilledInside(holder, creation));
   }
 
   boolean isReceiverOf(Expression.Call call) {
@@ -136,11 +144,21 @@ final class ProducerHolders {
     flows.add(new Flow(holder, unwrapped(value)));
   }
 
-  private boolean isFilledInside(Object holder) {
+  private boolean isFilledInside(Object holder, Optional<Site> creation) {
+    if (holder instanceof LocalSymbol local
+        && !local.parameterOf().stream().allMatch(helpers::contains)) {
+      return false;
+    }
     List<Expression> values =
         flows.stream().filter(flow -> flow.holder().equals(holder)).map(Flow::value).toList();
     return !values.isEmpty()
-        && values.stream().allMatch(it -> it.isNull() || reads(it) || createsProducer(it));
+        && values.stream()
+            .allMatch(
+                it ->
+                    it.isNull()
+                        || reads(it)
+                        || createsProducer(it)
+                        || creation.equals(Optional.of(it.site())));
   }
 
   private boolean createsProducer(Expression value) {
@@ -158,12 +176,10 @@ final class ProducerHolders {
    * {@code Delegate}, may open it.
    */
   private boolean isPrivate(Object holder) {
-    if (holder instanceof FieldSymbol field) {
-      return field.declaration().annotations().isEmpty()
-          && isHidden(field.declaration().name(), field.declaration().modifiers(), field.owner());
-    }
-    return !(holder instanceof LocalSymbol local)
-        || local.parameterOf().stream().allMatch(helpers::contains);
+    return !(holder instanceof FieldSymbol field)
+        || (field.declaration().annotations().isEmpty()
+            && isHidden(
+                field.declaration().name(), field.declaration().modifiers(), field.owner()));
   }
 
   private TypedExpression typed(Expression code) {

@@ -119,7 +119,7 @@ public record ProtocolRecord(FactCollector facts) {
     if (needsTransaction
         && seen.size() == 1
         && seen.keySet().iterator().next() instanceof ProducerState.Initialised initialised
-        && PrivateProducers.isIdleOnEntry(call)) {
+        && PrivateProducers.isIdleOnEntry(producer, call)) {
       return Map.of(
           new ProducerState.Ready(
               initialised.since(), ProducerCall.Kind.INITIALISE, Optional.empty()),

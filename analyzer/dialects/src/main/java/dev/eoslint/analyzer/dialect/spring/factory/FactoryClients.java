@@ -4,16 +4,21 @@ import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
 import dev.eoslint.analyzer.dialect.kafka.producer.ProducerCreation;
 import dev.eoslint.analyzer.dialect.kafka.typestate.ConsumerTypestate;
 import dev.eoslint.analyzer.dialect.kafka.typestate.ProducerTypestate;
+import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.dialect.spring.boot.BootSettings;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.engine.state.Witnesses;
 import dev.eoslint.analyzer.facts.ClientFact;
-import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.facts.ScopeFact;
 import dev.eoslint.analyzer.kafka.ClientRole;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Framework;
+import dev.eoslint.analyzer.model.ProducerCall;
 import dev.eoslint.analyzer.model.Setting;
+import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.model.TransactionalIdentity;
 import dev.eoslint.analyzer.model.Value;
 import java.util.List;
@@ -26,7 +31,7 @@ import java.util.Optional;
  * <p>Source: {@code DefaultKafkaConsumerFactory.createKafkaConsumer} and {@code
  * DefaultKafkaProducerFactory.createProducer}.
  */
-record FactoryClients(FactCollector facts) {
+record FactoryClients(ProducerFactories factories, ModuleContext module, TemplateGuards guards) {
 
   Optional<AbstractValue> call(Invocation call, Optional<ClientFact> factory) {
     return switch (call.method()) {
@@ -46,7 +51,7 @@ record FactoryClients(FactCollector facts) {
             call.site(),
             Framework.KAFKA_CLIENTS,
             call.frame().path(),
-            facts.program(),
+            module.facts().program(),
             factory.configs().stream().map(BootSettings::withoutContainer).toList());
     given(call, 3).ifPresent(properties -> Overrides.of(properties, call.state()).applyTo(fact));
     // A single argument is the suffix of the client id.
@@ -57,7 +62,7 @@ record FactoryClients(FactCollector facts) {
     call.state()
         .setStatus(
             consumer.id(), new ConsumerTypestate.Idle(ConsumerTypestate.Subscription.UNSEEN));
-    facts.addConsumer(consumer.id(), fact);
+    module.facts().addConsumer(consumer.id(), fact);
     return consumer;
   }
 
@@ -71,24 +76,55 @@ record FactoryClients(FactCollector facts) {
             call.site(),
             Framework.SPRING_KAFKA,
             call.frame().path(),
-            facts.program(),
+            module.facts().program(),
             factory
                 .map(ClientFact::configs)
                 .orElseGet(() -> List.of(ClientConfig.unknown(ClientRole.PRODUCER))));
     TransactionalIdentity prefix = PrefixSemantics.prefix(call);
     set(ProducerFactories.TRANSACTIONAL_ID, prefix.value(), call, fact);
     fact.addIdentity(prefix);
-    facts.addProducer(fact);
+    module.facts().addProducer(fact);
     return Optional.of(fact);
   }
 
-  /** The factory initializes and caches its producers, so this one may have been used before. */
   private AbstractValue producer(ClientFact fact, Invocation call) {
     AbstractValue.Reference producer =
         call.newObject(KafkaTypes.KAFKA_PRODUCER, ProducerCreation.surroundings(call));
-    call.state().setStatus(producer.id(), new ProducerTypestate.Unseen());
-    facts.attach(producer.id(), fact);
+    if (isReady(fact, call.frame())) {
+      call.state()
+          .setStatus(
+              producer.id(),
+              new ProducerTypestate.Ready(
+                  call.site(), ProducerCall.Kind.INITIALISE, Optional.empty()));
+      Witnesses.establish(producer.id(), call.state(), call.frame());
+    } else {
+      call.state().setStatus(producer.id(), new ProducerTypestate.Unseen());
+    }
+    module.facts().attach(producer.id(), fact);
     return producer;
+  }
+
+  /**
+   * Returns whether the factory hands out a transactional producer without an open transaction. It
+   * initializes each one, and lends it to one caller at a time. Code that asks whether there are
+   * transactions may have a branch for a factory without any.
+   */
+  private boolean isReady(ClientFact factory, Frame frame) {
+    return factories.isTransactional(factory)
+        && !guards.asksAny("transactionCapable", "isTransactional")
+        && !mayShareContainersProducer(frame);
+  }
+
+  /** Returns whether a listener may get its container's producer, as before Spring Kafka 3.0. */
+  private boolean mayShareContainersProducer(Frame frame) {
+    return frame
+            .scopes(ScopeFact.class)
+            .anyMatch(scope -> scope.kind() == TransactionScope.Kind.LISTENER_CONTAINER)
+        && module
+            .dependencies()
+            .version("org.springframework.kafka:spring-kafka")
+            .filter(version -> version.major() >= 3)
+            .isEmpty();
   }
 
   private static Optional<AbstractValue> given(Invocation call, int index) {

@@ -1,5 +1,7 @@
 package dev.eoslint.analyzer.dialect.spring.factory;
 
+import dev.eoslint.analyzer.dialect.spi.ModuleContext;
+import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.dialect.spring.boot.BootSettings;
 import dev.eoslint.analyzer.dialect.spring.boot.ProfileMaps;
@@ -21,9 +23,19 @@ import java.util.Map;
 import java.util.Optional;
 
 /** {@code DefaultKafkaProducerFactory} and {@code DefaultKafkaConsumerFactory}. */
-public record FactorySemantics(
-    Configurations configurations, ProducerFactories producers, FactCollector facts)
-    implements LibrarySemantics {
+public final class FactorySemantics implements LibrarySemantics {
+
+  private final Configurations configurations;
+  private final ProducerFactories producers;
+  private final FactCollector facts;
+  private final FactoryClients clients;
+
+  public FactorySemantics(ModuleContext module, SpringBeans beans, ProducerFactories producers) {
+    this.configurations = module.configurations();
+    this.producers = producers;
+    this.facts = module.facts();
+    this.clients = new FactoryClients(producers, module, new TemplateGuards(beans));
+  }
 
   @Override
   public Optional<AbstractValue> call(Invocation invocation) {
@@ -39,7 +51,7 @@ public record FactorySemantics(
     }
     Optional<ClientFact> factory =
         invocation.receiver().flatMap(AbstractValue::onlyObject).flatMap(facts::client);
-    return new FactoryClients(facts)
+    return clients
         .call(invocation, factory)
         .or(() -> factory.flatMap(known -> onFactory(known, invocation)));
   }

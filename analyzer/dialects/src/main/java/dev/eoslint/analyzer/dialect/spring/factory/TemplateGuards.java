@@ -13,6 +13,7 @@ import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /** Finds the code that adapts to whether a template is transactional, or lifts its requirement. */
@@ -40,17 +41,21 @@ record TemplateGuards(SpringBeans beans) {
    */
   boolean mayDecideOn(Frame frame, String... queries) {
     return Stream.of(queries)
+        .anyMatch(query -> isAsked(query, (asked, type) -> reaches(query, asked, type, frame)));
+  }
+
+  /** Returns whether any code uses the answer to one of {@code queries} for more than a log. */
+  boolean asksAny(String... queries) {
+    return Stream.of(queries).anyMatch(query -> isAsked(query, (asked, type) -> true));
+  }
+
+  private boolean isAsked(String query, BiPredicate<Site, TypeSymbol> matters) {
+    return beans.typesMentioning(query).stream()
         .anyMatch(
-            query ->
-                beans.typesMentioning(query).stream()
-                    .anyMatch(
-                        type ->
-                            uses(query, type.declaration())
-                                .map(Expression::site)
-                                .anyMatch(
-                                    asked ->
-                                        !isOnlyLogged(asked, type)
-                                            && reaches(query, asked, type, frame))));
+            type ->
+                uses(query, type.declaration())
+                    .map(Expression::site)
+                    .anyMatch(asked -> !isOnlyLogged(asked, type) && matters.test(asked, type)));
   }
 
   private static Stream<Expression> uses(String method, TypeDeclaration type) {

@@ -1,0 +1,24 @@
+package com.acme.harbor;
+
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.kafka.core.ProducerFactory;
+import org.springframework.stereotype.Component;
+
+/** Before Spring Kafka 3.0, the listener's thread gets the producer of its partition. */
+@Component
+class BerthDesk {
+  private final ProducerFactory<String, String> factory;
+
+  BerthDesk(ProducerFactory<String, String> factory) {
+    this.factory = factory;
+  }
+
+  @KafkaListener(topics = "arrivals")
+  public void assign(String ship) {
+    try (Producer<String, String> producer = factory.createProducer()) {
+      producer.send(new ProducerRecord<>("berths", ship));
+    }
+  }
+}
