@@ -95,7 +95,8 @@ public abstract class EoslintTask extends DefaultTask {
     ClassDataArchive archive = archiveFor(task);
     options.addAll(archive.options());
     int exitCode = java(options, List.of(task, request, failure), output);
-    if (exitCode == 0 || Files.exists(failure)) {
+    // With another exit code, Java may have been killed while it wrote the archive.
+    if (exitCode == 0 || (exitCode == 1 && Files.exists(failure))) {
       archive.keep(/* whole= */ true);
     }
     archive.discard();

@@ -2,6 +2,7 @@ package dev.eoslint.fork;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,8 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.CRC32;
 
 /**
  * The class-data archive with which one JVM starts, or which it writes when it ends.
@@ -24,6 +27,9 @@ import java.util.stream.Stream;
  * <p>Writing one takes about as long as it saves in three builds. So it is written only once the
  * cache has proved to outlive a build: the first analysis leaves an empty file, and a later one
  * finds it. Any trouble only means that there is no archive.
+ *
+ * <p>Java crashes on a damaged archive, and in version 17 its own check crashes on one that is cut
+ * short. So each has a seal beside it: an empty file that is named after its checksum.
  */
 public final class ClassDataArchive {
 
@@ -37,9 +43,13 @@ public final class ClassDataArchive {
   /** How long a CI job is assumed to last. It can run several builds, and then lose its cache. */
   private static final Duration LONGEST_JOB = Duration.ofDays(1);
 
+  /** How long after its last change a draft may still be in the hands of its build. */
+  private static final Duration LONGEST_WRITING = Duration.ofHours(1);
+
   private static final int KEPT_ARCHIVES = 4;
   private static final String ENDING = ".jsa";
   private static final Pattern OWN_FILE = Pattern.compile("[0-9a-f-]{36}\\..+");
+  private static final Pattern DRAFT = Pattern.compile("([0-9a-f-]{36}\\.jsa)\\.[0-9a-f-]{36}");
 
   private final Optional<Path> archive;
 
@@ -92,11 +102,16 @@ public final class ClassDataArchive {
       Path archive = launch.archive();
       if ("off".equals(launch.environment().get("EOSLINT_CACHE"))) {
         return NONE;
-      } else if (Files.exists(archive)) {
-        // An empty one records that this Java cannot write any.
-        return Files.size(archive) == 0
-            ? NONE
-            : new ClassDataArchive(Optional.of(archive), Optional.empty());
+      }
+      deleteUselessDrafts(archive.resolveSibling(""), now);
+      if (Files.exists(archive)) {
+        if (Files.size(archive) == 0) {
+          // It records that this Java cannot write any.
+          return NONE;
+        } else if (Files.exists(sealOf(archive, archive))) {
+          return new ClassDataArchive(Optional.of(archive), Optional.empty());
+        }
+        delete(archive);
       }
       return analyzes && isKept(beside(archive, ".seen"), now.minus(launch.probation()))
           ? new ClassDataArchive(
@@ -123,6 +138,18 @@ public final class ClassDataArchive {
   private static Instant arrivalOf(Path file) throws IOException {
     boolean unix = file.getFileSystem().supportedFileAttributeViews().contains("unix");
     return ((FileTime) Files.getAttribute(file, unix ? "unix:ctime" : "creationTime")).toInstant();
+  }
+
+  /** Returns the seal that {@code archive} has if it holds the bytes of {@code content}. */
+  private static Path sealOf(Path archive, Path content) throws IOException {
+    CRC32 checksum = new CRC32();
+    try (InputStream in = Files.newInputStream(content)) {
+      byte[] buffer = new byte[1 << 16];
+      for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+        checksum.update(buffer, 0, count);
+      }
+    }
+    return beside(archive, "." + Files.size(content) + "-" + Long.toHexString(checksum.getValue()));
   }
 
   private static Path beside(Path archive, String ending) {
@@ -168,21 +195,25 @@ public final class ClassDataArchive {
   }
 
   /**
-   * Keeps what the JVM has written before its end. If that is nothing, no later one tries again.
+   * Keeps what the JVM has written before its end, unless another build was faster. If that is
+   * nothing, no later one tries again.
    *
    * @param whole false if it has failed or was killed, perhaps while writing
    */
   public void keep(boolean whole) {
     if (draft.isPresent()) {
+      Path kept = archive.orElseThrow();
       try {
-        if (!whole) {
-          discard();
+        if (!Files.exists(kept)) {
+          if (whole && Files.exists(draft.get())) {
+            Files.write(sealOf(kept, draft.get()), new byte[0]);
+            Files.move(draft.get(), kept, StandardCopyOption.ATOMIC_MOVE);
+          } else {
+            Files.createFile(kept);
+          }
         }
-        if (!Files.exists(draft.get())) {
-          Files.createFile(draft.get());
-        }
-        Files.move(draft.get(), archive.orElseThrow(), StandardCopyOption.ATOMIC_MOVE);
-        trim(draft.get().resolveSibling(""));
+        deleteUselessDrafts(kept.resolveSibling(""), Instant.now());
+        trim(kept.resolveSibling(""));
       } catch (IOException failure) {
         discard();
       }
@@ -194,16 +225,41 @@ public final class ClassDataArchive {
     draft.ifPresent(ClassDataArchive::delete);
   }
 
+  /**
+   * Deletes the drafts that no build will keep, such as those of interrupted ones: old drafts, and
+   * those whose archive exists. A build that is still writing one of the latter would drop it too.
+   */
+  private static void deleteUselessDrafts(Path folder, Instant now) throws IOException {
+    long oldest = now.minus(LONGEST_WRITING).toEpochMilli();
+    for (File file : ownFiles(folder)) {
+      Matcher name = DRAFT.matcher(file.getName());
+      if (name.matches()
+          && (Files.exists(folder.resolve(name.group(1))) || file.lastModified() < oldest)) {
+        delete(file.toPath());
+      }
+    }
+  }
+
+  private static List<File> ownFiles(Path folder) throws IOException {
+    if (!Files.isDirectory(folder)) {
+      return List.of();
+    }
+    try (Stream<Path> all = Files.list(folder)) {
+      return all.map(Path::toFile)
+          .filter(file -> OWN_FILE.matcher(file.getName()).matches())
+          .toList();
+    }
+  }
+
   /** Deletes all but the newest archives, and the other files that are older than those. */
   private static void trim(Path folder) throws IOException {
-    List<File> files;
-    try (Stream<Path> all = Files.list(folder)) {
-      files =
-          all.map(Path::toFile)
-              .filter(file -> OWN_FILE.matcher(file.getName()).matches())
-              .sorted(Comparator.comparing(File::lastModified).reversed())
-              .toList();
-    }
+    List<File> files =
+        ownFiles(folder).stream()
+            .sorted(
+                Comparator.comparing(File::lastModified)
+                    .reversed()
+                    .thenComparing(file -> file.getName().endsWith(ENDING)))
+            .toList();
     int archives = 0;
     for (File file : files) {
       if (archives == KEPT_ARCHIVES) {

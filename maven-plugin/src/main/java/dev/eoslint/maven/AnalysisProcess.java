@@ -133,12 +133,20 @@ final class AnalysisProcess implements Outputs {
     }
     List<String> lines = new ArrayList<>();
     lines.add("The JVM of eoslint ended with exit code %s.".formatted(process.waitFor()));
-    List<String> last = takePrinted();
-    lines.addAll(last.subList(Math.max(0, last.size() - LINES_OF_REASON), last.size()));
+    lines.addAll(reasonIn(takePrinted()));
     lines.add(
         "Check the parameter 'jvmArgs' and the free memory, or analyze in Maven's JVM with"
             + " -Deoslint.fork=false.");
     return String.join("\n", lines);
+  }
+
+  /**
+   * Returns the last lines, or the first of Java's report of a crash, which begins with its cause.
+   */
+  private static List<String> reasonIn(List<String> output) {
+    int report = output.indexOf("#");
+    int first = report >= 0 ? report : Math.max(0, output.size() - LINES_OF_REASON);
+    return output.subList(first, Math.min(output.size(), first + LINES_OF_REASON));
   }
 
   /** Maven's own JVM has already told which options it picked up from the environment. */

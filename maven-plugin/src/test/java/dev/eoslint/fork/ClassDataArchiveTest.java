@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class ClassDataArchiveTest {
 
@@ -41,10 +43,64 @@ final class ClassDataArchiveTest {
   /** Runs two builds, and has the second write an archive as Java would. */
   private ClassDataArchive written() throws IOException {
     assertThat(build(true).options()).isEmpty();
-    ClassDataArchive second = build(true);
-    assertThat(second.options()).singleElement().asString().startsWith(WRITES);
-    Files.writeString(Path.of(second.options().get(0).substring(WRITES.length())), "classes");
-    return second;
+    return drafting();
+  }
+
+  private ClassDataArchive drafting() throws IOException {
+    ClassDataArchive build = build(true);
+    assertThat(build.options()).singleElement().asString().startsWith(WRITES);
+    Files.writeString(fileOf(build), "classes");
+    return build;
+  }
+
+  private static Path fileOf(ClassDataArchive build) {
+    String option = build.options().get(0);
+    return Path.of(option.substring(option.indexOf('=') + 1));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"cla", "clashes"})
+  void damagedArchiveIsNotGivenToJavaAndIsWrittenAgain(String damaged) throws IOException {
+    written().keep(true);
+    Path archive = Files.writeString(fileOf(build(true)), damaged);
+
+    assertThat(build(false).options()).isEmpty();
+    assertThat(archive).doesNotExist();
+    drafting().keep(true);
+    assertThat(fileOf(build(true))).isEqualTo(archive).hasContent("classes");
+  }
+
+  @Test
+  void draftOfAnInterruptedBuildGoesWhenTheArchiveIsThere() throws IOException {
+    Path left = fileOf(written());
+
+    drafting().keep(true);
+
+    assertThat(left).doesNotExist();
+  }
+
+  @Test
+  void draftForOtherOptionsGoesOnlyWhenItIsOld() throws IOException {
+    Path other = fileOf(written());
+    options = List.of("-Xss2m");
+
+    written().keep(true);
+    assertThat(other).exists();
+
+    later = Duration.ofHours(2);
+    assertThat(build(false).isWritten()).isFalse();
+    assertThat(other).doesNotExist();
+  }
+
+  @Test
+  void slowerOfTwoBuildsLeavesTheArchiveOfTheFaster() throws IOException {
+    ClassDataArchive slower = written();
+    drafting().keep(true);
+
+    slower.keep(true);
+
+    assertThat(build(true).options()).singleElement().asString().startsWith(READS);
+    assertThat(fileOf(build(true))).hasContent("classes");
   }
 
   @Test

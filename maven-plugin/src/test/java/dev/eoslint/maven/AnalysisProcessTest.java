@@ -146,6 +146,20 @@ final class AnalysisProcessTest {
   }
 
   @Test
+  void crashIsExplainedInTheLogAndLeavesNoFileInTheProject() throws Exception {
+    AnalysisProcess process =
+        start(
+            job("shop", Comparison.BASELINE),
+            "-XX:MaxMetaspaceSize=4m",
+            "-XX:+CrashOnOutOfMemoryError",
+            "-XX:-CreateCoredumpOnCrash");
+
+    assertThatThrownBy(process::collect).hasMessageContaining("OutOfMemory encountered");
+
+    assertThat(root).isDirectoryNotContaining("glob:**/hs_err*");
+  }
+
+  @Test
   void jvmEndsByItselfWhenItsInputCloses() throws Exception {
     CheckJob job = job("shop", Comparison.BASELINE);
     Process process = launch().process();
