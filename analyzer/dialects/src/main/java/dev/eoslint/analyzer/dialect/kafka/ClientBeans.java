@@ -137,16 +137,30 @@ final class ClientBeans implements FrameworkModel {
                       module
                           .facts()
                           .client(id)
-                          .map(client -> new Made(client, lasting(at.state().statuses(id))))));
+                          .map(
+                              client ->
+                                  new Made(client, lasting(at.state().statuses(id), maker)))));
     }
     return made.getOrDefault(maker, Optional.empty());
   }
 
   /** Returns what still holds of a producer's states after other beans have used it. */
-  private static Typestate lasting(Set<Typestate> statuses) {
+  private Typestate lasting(Set<Typestate> statuses, MethodSymbol maker) {
     return statuses.size() == 1
             && statuses.iterator().next() instanceof ProducerTypestate.Ready ready
+            && !mayReachLibrary(maker)
         ? ready.afterOtherMethods()
         : new ProducerTypestate.Unseen();
+  }
+
+  /** Returns whether a library's bean may get the producer, and begin transactions out of view. */
+  private boolean mayReachLibrary(MethodSymbol maker) {
+    return BeanMethods.making(type -> type.symbol().isEmpty(), module.project()).stream()
+        .anyMatch(
+            other ->
+                other.mayCall(maker)
+                    || other
+                        .parameterTypes()
+                        .anyMatch(type -> KafkaTypes.PRODUCER_TYPES.contains(type.name())));
   }
 }
