@@ -23,6 +23,7 @@ for %%F in ("%jar%") do set "state=%state%-%%~zF-%%~tF"
 set "state=%state:/=%"
 set "state=%state::=%"
 set "archive=%cache%\classes-%state: =%.jsa"
+set "checking=-Xshare:on -XX:+VerifySharedSpaces"
 if "%~1"=="--prepare" goto prepare
 
 set collector="@%libraries%\collector.options"
@@ -39,6 +40,14 @@ if defined JDK_JAVA_OPTIONS set "JDK_JAVA_OPTIONS=-Xlog:disable !JDK_JAVA_OPTION
 if defined _JAVA_OPTIONS set "_JAVA_OPTIONS=!_JAVA_OPTIONS! -Xlog:all=off -XX:-PrintGC -XX:-PrintGCDetails"
 setlocal DisableDelayedExpansion
 
+rem Java crashes on a damaged archive, unless it is told to compare the checksums before it uses one.
+if not defined sharing goto settle
+"%java%" "@%options%" %collector% %sharing% %EOSLINT_JAVA_OPTIONS% %checking% --dry-run -jar "%jar%" >nul 2>&1
+if %ERRORLEVEL% equ 0 goto run
+call :discardIfDamaged
+if %ERRORLEVEL% neq 0 set "sharing="
+
+:settle
 rem Gives up the options that only save time until Java starts. Only Java can tell which of them go with
 rem the user's, since those may be in files. If it does not start, it exits with 1, the code for findings.
 "%java%" "@%options%" %collector% %sharing% %EOSLINT_JAVA_OPTIONS% --dry-run -jar "%jar%" >nul 2>&1
@@ -57,12 +66,24 @@ exit /b %ERRORLEVEL%
 :prepare
 if "%cache%"=="off" goto noArchive
 mkdir "%cache%" 2>nul
+if exist "%archive%" call :discardIfDamaged
 "%java%" "@%options%" -cp "%jar%" dev.eoslint.cli.archive.ClassArchive "%jar%" "%options%" "%archive%" >nul 2>&1
 if not errorlevel 1 exit /b 0
 
 :noArchive
 >&2 echo error: The class-data archive cannot be made. eoslint works without one.
 exit /b 3
+
+rem Tries the archive without the user's options, since some of those rule out a whole one too.
+:discardIfDamaged
+setlocal
+set "JAVA_TOOL_OPTIONS="
+set "JDK_JAVA_OPTIONS="
+set "_JAVA_OPTIONS="
+"%java%" "@%options%" "-XX:SharedArchiveFile=%archive%" %checking% --dry-run -jar "%jar%" >nul 2>&1
+if %ERRORLEVEL% equ 0 exit /b 0
+del /f /q "%archive%" >nul 2>&1
+exit /b 1
 
 :noStart
 >&2 echo error: Java cannot run eoslint, which needs Java 17 or newer. Check its version, the free memory, and the options in EOSLINT_JAVA_OPTIONS, JAVA_TOOL_OPTIONS, JDK_JAVA_OPTIONS and _JAVA_OPTIONS.

@@ -9,9 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
@@ -43,13 +41,11 @@ public final class ClassArchive {
   /** Takes the paths of the standalone jar, of the file with Java's options, and of the archive. */
   public static void main(String[] arguments) throws IOException, InterruptedException {
     Path archive = Path.of(arguments[2]).toAbsolutePath();
-    Path scratch = Files.createTempDirectory(archive.resolveSibling(""), ".archive");
-    try {
-      Path draft = new ClassArchive(Path.of(arguments[0]), Path.of(arguments[1]), scratch).make();
+    try (ScratchFolder scratch = ScratchFolder.in(archive.resolveSibling(""))) {
+      Path draft =
+          new ClassArchive(Path.of(arguments[0]), Path.of(arguments[1]), scratch.path()).make();
       // Other launchers may be starting at the same time.
       Files.move(draft, archive, StandardCopyOption.ATOMIC_MOVE);
-    } finally {
-      delete(scratch);
     }
   }
 
@@ -123,13 +119,5 @@ public final class ClassArchive {
     // The classes of the result cache belong in the archive, but the samples' result is of no use.
     process.environment().put("EOSLINT_CACHE", scratch.resolve("cache").toString());
     return process.start().waitFor();
-  }
-
-  private static void delete(Path folder) throws IOException {
-    try (Stream<Path> tree = Files.walk(folder)) {
-      for (Path path : tree.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(path);
-      }
-    }
   }
 }
