@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,15 +33,29 @@ public final class Sources {
 
   /** Returns the ids of the objects whose data flows into {@code value} or what it holds. */
   public static Set<Integer> of(AbstractValue value, State state) {
-    Set<Integer> found = new TreeSet<>();
-    collect(value, state, found, DEEPEST);
-    return found;
+    return ofAll(List.of(value), state);
   }
 
-  /** Returns the ids of the objects whose data flows into any of {@code values}. */
+  /**
+   * Returns the ids of the objects whose data flows into any of {@code values}. It goes level by
+   * level and opens each object once, since entities refer to each other over many paths.
+   */
   public static Set<Integer> ofAll(Collection<AbstractValue> values, State state) {
     Set<Integer> found = new TreeSet<>();
-    values.forEach(value -> collect(value, state, found, DEEPEST));
+    Set<Integer> opened = new HashSet<>();
+    List<AbstractValue> level = new ArrayList<>(values);
+    for (int depth = 0; !level.isEmpty(); depth++) {
+      List<AbstractValue> next = new ArrayList<>();
+      for (AbstractValue value : level) {
+        found.addAll(value.sources());
+        for (int id : value.references()) {
+          if (depth < DEEPEST && opened.add(id)) {
+            state.object(id).ifPresent(object -> next.addAll(parts(object)));
+          }
+        }
+      }
+      level = next;
+    }
     return found;
   }
 
@@ -158,19 +173,6 @@ public final class Sources {
             .ifPresent(
                 object -> parts(object).forEach(part -> reach(part, state, found, depth - 1)));
       }
-    }
-  }
-
-  private static void collect(AbstractValue value, State state, Set<Integer> found, int depth) {
-    found.addAll(value.sources());
-    if (depth == 0) {
-      return;
-    }
-    for (int id : value.references()) {
-      state
-          .object(id)
-          .ifPresent(
-              object -> parts(object).forEach(part -> collect(part, state, found, depth - 1)));
     }
   }
 

@@ -61,6 +61,16 @@ final class SourcesTest {
   }
 
   @Test
+  void theShortestWayToAnObjectDecidesWhetherItIsTooDeep() {
+    AbstractValue near = holding(holding(RECORD));
+    AbstractValue far = holding(holding(holding(near)));
+
+    assertThat(Sources.of(holding(holding(near)), state)).containsExactly(42);
+    assertThat(Sources.of(far, state)).isEmpty();
+    assertThat(Sources.ofAll(List.of(far, near), state)).containsExactly(42);
+  }
+
+  @Test
   void anObjectThatHoldsItselfIsReachedOnce() {
     AbstractValue.Reference list = state.reference(new Sequence(List.of(), true, Optional.empty()));
     state.update(list.id(), new Sequence(List.of(list), true, Optional.empty()));
