@@ -47,6 +47,7 @@ public final class JavaProject {
   private final Map<String, Boolean> usedPackages = new HashMap<>();
   private final Resolver resolver = new Resolver();
   private final Hierarchy hierarchy = new Hierarchy(this);
+  private final AnonymousClasses anonymous = new AnonymousClasses(this);
 
   /**
    * Creates a project over {@code sources}.
@@ -214,6 +215,11 @@ public final class JavaProject {
    */
   public Stream<TypeSymbol> subtypesOf(TypeSymbol type) {
     return hierarchy.subtypesOf(type, file -> true);
+  }
+
+  /** Returns the anonymous classes that extend or implement {@code type}, outside of tests. */
+  public Stream<TypeSymbol> anonymousSubtypesOf(TypeSymbol type) {
+    return anonymous.extending(type);
   }
 
   /** Returns those of {@link #subtypesOf} whose files hold one of the words, and perhaps more. */

@@ -131,7 +131,7 @@ public final class CallTargets {
       return List.of();
     }
     List<TypeSymbol> all = project.subtypesOf(type).filter(exists).toList();
-    return all.size() > 1 && new AnonymousClasses(project).extending(type).findAny().isEmpty()
+    return all.size() > 1 && project.anonymousSubtypesOf(type).findAny().isEmpty()
         ? all
         : List.of();
   }
@@ -160,7 +160,7 @@ public final class CallTargets {
             .filter(own -> Site.libraryOf(own.file().path()).isEmpty())
             .filter(own -> first.isEmpty() || (!own.isInterface() && !first.get().equals(own)))
             .filter(own -> choose(own, call, state).isPresent())
-            .flatMap(new AnonymousClasses(project)::extending)
+            .flatMap(project::anonymousSubtypesOf)
             .filter(runs);
     if (first.isEmpty()) {
       return anonymous;

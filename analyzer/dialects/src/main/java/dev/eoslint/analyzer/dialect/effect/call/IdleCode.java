@@ -2,7 +2,6 @@ package dev.eoslint.analyzer.dialect.effect.call;
 
 import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
 import dev.eoslint.analyzer.dialect.effect.catalogue.HarmlessLibraries;
-import dev.eoslint.analyzer.engine.dispatch.AnonymousClasses;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
@@ -152,8 +151,7 @@ public record IdleCode(HarmlessLibraries libraries, Optional<Catalogue> queries)
 
     private static Stream<MethodSymbol> implementations(TypeSymbol owner, String name) {
       return Stream.concat(
-              owner.project().subtypesOf(owner),
-              new AnonymousClasses(owner.project()).extending(owner))
+              owner.project().subtypesOf(owner), owner.project().anonymousSubtypesOf(owner))
           .flatMap(type -> methodsNamed(name, type))
           .filter(method -> method.declaration().body().isPresent());
     }

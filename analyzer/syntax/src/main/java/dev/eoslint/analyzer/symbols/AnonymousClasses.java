@@ -1,11 +1,11 @@
-package dev.eoslint.analyzer.engine.dispatch;
+package dev.eoslint.analyzer.symbols;
 
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.source.SourceFile;
-import dev.eoslint.analyzer.symbols.JavaProject;
-import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -13,19 +13,27 @@ import java.util.stream.Stream;
  * }}, so that virtual dispatch can consider them. The index of subtypes lists only named classes,
  * so this searches the files that refer to the type.
  */
-public record AnonymousClasses(JavaProject project) {
+final class AnonymousClasses {
+  private final JavaProject project;
+  private final Map<TypeSymbol, List<SourceFile>> creators = new HashMap<>();
+  private final Map<SourceFile, List<TypeSymbol>> byFile = new HashMap<>();
 
-  public Stream<TypeSymbol> extending(TypeSymbol type) {
+  AnonymousClasses(JavaProject project) {
+    this.project = project;
+  }
+
+  Stream<TypeSymbol> extending(TypeSymbol type) {
     return Stream.concat(Stream.of(type), project.subtypesOf(type))
-        .flatMap(
-            base ->
-                project
-                    .filesReferringTo(base, file -> !file.test() && mayExtend(file, base))
-                    .stream()
-                    .filter(file -> creates(project.contentOf(file), base)))
+        .flatMap(base -> creators.computeIfAbsent(base, this::findCreators).stream())
         .distinct()
-        .flatMap(file -> in(project.typesIn(file)).stream())
+        .flatMap(file -> byFile.computeIfAbsent(file, first -> in(project.typesIn(file))).stream())
         .filter(anonymous -> anonymous.lineage().contains(type));
+  }
+
+  private List<SourceFile> findCreators(TypeSymbol base) {
+    return project.filesReferringTo(base, file -> !file.test() && mayExtend(file, base)).stream()
+        .filter(file -> creates(project.contentOf(file), base))
+        .toList();
   }
 
   private boolean mayExtend(SourceFile file, TypeSymbol base) {
