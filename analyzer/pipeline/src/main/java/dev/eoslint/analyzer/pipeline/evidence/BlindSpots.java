@@ -13,7 +13,9 @@ import dev.eoslint.analyzer.model.Grounds.Doubt;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.pipeline.program.FlowCode;
 import dev.eoslint.analyzer.pipeline.search.Search;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -42,12 +44,18 @@ public record BlindSpots(FlowCode code, Search search, FlowFacts flows, ClassPat
 
   /** Adds a gap or an assumption for each annotation, aspect or handler that was not run. */
   public static void addAttached(FlowCode code) {
+    // Each answer scans all events, and a call has one for each way that leads to it.
+    Map<Map.Entry<Event.Attached, Site>, Boolean> mattering = new HashMap<>();
     code.events(event -> true)
         .forEach(
             event ->
                 event
                     .as(Event.Attached.class)
-                    .filter(attached -> matters(attached, event, code))
+                    .filter(
+                        attached ->
+                            mattering.computeIfAbsent(
+                                Map.entry(attached, event.site()),
+                                first -> matters(attached, event, code)))
                     .ifPresent(attached -> addAttached(attached, event, code)));
     code.events(event -> true)
         .flatMap(event -> event.as(Event.Attached.class).stream())

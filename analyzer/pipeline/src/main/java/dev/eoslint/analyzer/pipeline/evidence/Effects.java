@@ -25,8 +25,8 @@ import dev.eoslint.analyzer.pipeline.program.Accesses;
 import dev.eoslint.analyzer.pipeline.program.FlowCode;
 import dev.eoslint.analyzer.pipeline.search.RefutedChecks;
 import dev.eoslint.analyzer.pipeline.search.Search;
-import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Adds a pipeline's side effects outside Kafka, such as database writes and HTTP calls, to the
@@ -219,16 +219,15 @@ public record Effects(FlowCode code, Search search, FlowFacts flows, StoreSetup 
     CallMeanings meanings = code.trace().meanings();
     Optional<String> table =
         meanings.writeAt(Place.of(event.site(), event.frame())).map(Step.Write::store);
-    List<Site> lookups =
-        meanings
-            .accesses()
-            .filter(place -> meanings.checkAt(place).map(Step.Check::store).equals(table))
-            .map(Place::site)
-            .toList();
+    Predicate<Site> asksTable =
+        site ->
+            meanings
+                .accesses()
+                .filter(place -> place.site().equals(site))
+                .anyMatch(place -> meanings.checkAt(place).map(Step.Check::store).equals(table));
     return effect.evidence().stream()
             .filter(IdempotencyEvidence::accepted)
-            .allMatch(
-                guard -> !guard.site().equals(effect.site()) && lookups.contains(guard.site()))
+            .allMatch(guard -> !guard.site().equals(effect.site()) && asksTable.test(guard.site()))
         ? Grounds.open(
             Doubt.DUPLICATE,
             effect.site(),

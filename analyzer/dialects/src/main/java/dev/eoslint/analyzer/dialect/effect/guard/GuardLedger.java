@@ -98,7 +98,10 @@ public final class GuardLedger {
 
   private final Releases releases = new Releases();
   private final SkippedMarks skippedMarks = new SkippedMarks();
-  private final Set<Guard> taken = new HashSet<>();
+
+  /** The guards that some write or effect is behind, by the place of their checks. */
+  private final Map<Place, Set<Guard>> taken = new HashMap<>();
+
   private final Map<UnitOfWork, Rollback> rolledBackBy = new HashMap<>();
 
   /** Records a write, which {@code call} names for messages. */
@@ -114,7 +117,7 @@ public final class GuardLedger {
             !invocation.frame().handlesException(),
             UnitOfWork.around(invocation.frame()));
 
-    taken.addAll(entry.guards);
+    take(entry.guards);
     for (Check check : Checks.made(state)) {
       if (write.store().mayBe(check.store())) {
         followedByWrite.add(check);
@@ -167,7 +170,7 @@ public final class GuardLedger {
   }
 
   void addCheck(Check check, Invocation call) {
-    frames.putIfAbsent(new Place(check.site(), check.path()), call.frame());
+    frames.putIfAbsent(placeOf(check), call.frame());
     releases.addCheck(check, call);
     if (call.arguments().stream()
             .anyMatch(keys -> !call.state().objects(keys, HeapObject.Sequence.class).isEmpty())
@@ -179,7 +182,7 @@ public final class GuardLedger {
         && !(call.arguments().size() == 1
             && check.kind() == Check.Kind.LOOKUP
             && new CallerValues(call.frame()).areKeyOf(call.site()))) {
-      untraced.add(new Place(check.site(), check.path()));
+      untraced.add(placeOf(check));
     }
   }
 
@@ -260,7 +263,7 @@ public final class GuardLedger {
   /** Returns what keeps a retry from repeating {@code effect}, and what only seems to. */
   public Supplier<List<IdempotencyEvidence>> evidence(FailureDomain domain, Invocation effect) {
     List<Guard> guards = Checks.guardsOf(effect);
-    taken.addAll(guards);
+    take(guards);
     List<IdempotencyEvidence> barriers =
         effect.state().allStatuses(Barrier.class).stream().map(Barrier::evidence).toList();
     Optional<UnitOfWork> unit =
@@ -422,7 +425,7 @@ public final class GuardLedger {
 
   private boolean isUntraced(Check check) {
     return (check.kind() == Check.Kind.LOOKUP || check.kind() == Check.Kind.STATE_LOOKUP)
-        && untraced.contains(new Place(check.site(), check.path()));
+        && untraced.contains(placeOf(check));
   }
 
   /**
@@ -439,7 +442,7 @@ public final class GuardLedger {
     boolean requiresRow =
         guards.stream()
             .anyMatch(guard -> guard.check().readsSameRowAs(check) && guard.requiresRow());
-    Frame atCheck = frames.get(new Place(check.site(), check.path()));
+    Frame atCheck = frames.get(placeOf(check));
     return atCheck != null
         && OptionalBranches.canSkip(check.site(), requiresRow, atCheck, effect, atEffect);
   }
@@ -465,6 +468,20 @@ public final class GuardLedger {
     return !marks.isEmpty();
   }
 
+  private void take(List<Guard> guards) {
+    for (Guard guard : guards) {
+      taken.computeIfAbsent(placeOf(guard.check()), first -> new HashSet<>()).add(guard);
+    }
+  }
+
+  private Set<Guard> takenOnRowOf(Check check) {
+    return taken.getOrDefault(placeOf(check), Set.of());
+  }
+
+  private static Place placeOf(Check check) {
+    return new Place(check.site(), check.path());
+  }
+
   private Set<Entry> writesAfter(Check check) {
     return writesAfter.getOrDefault(check, Set.of());
   }
@@ -484,8 +501,7 @@ public final class GuardLedger {
       return writesAfter(check).stream().anyMatch(Entry::followsSuccess)
           || !followedByWrite.contains(check);
     }
-    List<Guard> tests =
-        taken.stream().filter(guard -> guard.check().readsSameRowAs(check)).toList();
+    Set<Guard> tests = takenOnRowOf(check);
     return tests.isEmpty()
         ? stopsRetry(new Guard(check, check.site(), true, Optional.empty()), Entry::followsSuccess)
         : tests.stream().anyMatch(test -> stopsRetry(test, Entry::followsSuccess));
@@ -498,7 +514,7 @@ public final class GuardLedger {
     List<Check> reads =
         check.kind() == Check.Kind.STATE_LOOKUP
             ? List.of(check)
-            : taken.stream().map(Guard::check).filter(check::readsSameRowAs).toList();
+            : takenOnRowOf(check).stream().map(Guard::check).distinct().toList();
     List<Optional<String>> fields =
         reads.stream()
             .flatMap(read -> writesAfter(read).stream())
