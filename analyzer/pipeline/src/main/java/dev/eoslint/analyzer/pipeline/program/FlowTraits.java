@@ -15,9 +15,10 @@ import dev.eoslint.analyzer.model.FlowTrait;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.EnumSet;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -80,23 +81,22 @@ public final class FlowTraits {
     return traits;
   }
 
-  /** Returns the methods that have made library calls, none of which gives a trait. */
-  static Set<MethodSymbol> methodsWithoutTrait(List<Trace> traces) {
-    Set<MethodSymbol> ran = new HashSet<>();
-    Set<MethodSymbol> withTrait = new HashSet<>();
-    for (Trace trace : traces) {
-      trace
-          .calls()
-          .all()
-          .forEach(
-              call ->
-                  call.frame().method().ifPresent((isLate(call, trace) ? withTrait : ran)::add));
-      trace.events().stream()
-          .filter(event -> isOfTransaction(event) || event.what() instanceof Event.ClientCall)
-          .forEach(event -> event.frame().method().ifPresent(withTrait::add));
-    }
-    ran.removeAll(withTrait);
-    return ran;
+  /** Returns whether each method with a library call in {@code trace} may give it a trait. */
+  static Map<MethodSymbol, Boolean> byMethod(Trace trace) {
+    Map<MethodSymbol, Boolean> gives = new HashMap<>();
+    trace
+        .calls()
+        .all()
+        .forEach(
+            call ->
+                call.frame()
+                    .method()
+                    .ifPresent(
+                        method -> gives.merge(method, isLate(call, trace), Boolean::logicalOr)));
+    trace.events().stream()
+        .filter(event -> isOfTransaction(event) || event.what() instanceof Event.ClientCall)
+        .forEach(event -> event.frame().method().ifPresent(method -> gives.put(method, true)));
+    return gives;
   }
 
   private static Set<FlowTrait> ofConsumer(FlowFact flow) {

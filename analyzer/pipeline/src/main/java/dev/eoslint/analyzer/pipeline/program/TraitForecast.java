@@ -37,6 +37,10 @@ final class TraitForecast {
   private final Map<MethodSymbol, Body> bodies = new HashMap<>();
   private final Map<MethodSymbol, List<MethodSymbol>> overrides = new HashMap<>();
   private final Deferred<Boolean> hasTransactions;
+  private final Map<MethodSymbol, Boolean> gaveTrait = new HashMap<>();
+
+  /** How many of the executions that have ended are in {@link #gaveTrait}. */
+  private int tracesRead;
 
   /** Whether a method has a call that can give a trait in demand, and what it may call. */
   private record Body(boolean suspicious, List<MethodSymbol> callees) {}
@@ -59,17 +63,20 @@ final class TraitForecast {
    * Returns whether one of the methods, or any that they may lead to, seems to give a trait in
    * demand.
    *
-   * @param earlier the executions that have ended. A method that gave none of them a trait is
-   *     cleared
+   * @param earlier the executions that have ended, in order. A method that gave none of them a
+   *     trait is cleared
    */
   boolean matters(List<MethodSymbol> running, List<Trace> earlier) {
-    Set<MethodSymbol> cleared = FlowTraits.methodsWithoutTrait(earlier);
+    while (tracesRead < earlier.size()) {
+      FlowTraits.byMethod(earlier.get(tracesRead++))
+          .forEach((method, gives) -> gaveTrait.merge(method, gives, Boolean::logicalOr));
+    }
     Set<MethodSymbol> reached = new LinkedHashSet<>(running);
     Deque<MethodSymbol> open = new ArrayDeque<>(reached);
     while (!open.isEmpty()) {
       MethodSymbol method = open.remove();
       Body body = bodies.computeIfAbsent(method, this::read);
-      if ((body.suspicious() && !cleared.contains(method))
+      if ((body.suspicious() && gaveTrait.getOrDefault(method, true))
           || (wantsLateWork() && Advices.mayRunElsewhere(advisers, method))) {
         return true;
       }
