@@ -32,7 +32,7 @@ final class ScenarioRunner {
   private final Map<Scenario, Run> runs = new HashMap<>();
   private final Map<Scenario, Outcomes> outcomes = new HashMap<>();
   private final Map<BranchChoices, Expectation> expectations = new HashMap<>();
-  private final Map<Scenario, List<Scenario>> restarts = new HashMap<>();
+  private final Map<Scenario, List<Restart>> restarts = new HashMap<>();
   private final Map<Scenario, List<Run>> runsOfAnyRoute = new HashMap<>();
   private final boolean manualCommit;
   private final Input input;
@@ -41,6 +41,8 @@ final class ScenarioRunner {
   private long work;
   private long visits;
   private boolean tooLong;
+
+  private record Restart(Durable start, Run run) {}
 
   /**
    * Prepares the runs of a program.
@@ -194,16 +196,17 @@ final class ScenarioRunner {
 
   /** States that differ only in rows which the restarted process never looks for share one run. */
   private Run restart(Scenario next) {
-    List<Scenario> earlier =
+    checkpoint.run();
+    List<Restart> earlier =
         restarts.computeIfAbsent(next.after(next.start().withoutRows()), key -> new ArrayList<>());
-    for (Scenario other : earlier) {
-      Run run = run(other);
-      if (next.start().agreesWith(other.start(), run.rowsRead())) {
-        return run;
+    for (Restart other : earlier) {
+      if (next.start().agreesWith(other.start(), other.run().rowsRead())) {
+        return other.run();
       }
     }
-    earlier.add(next);
-    return run(next);
+    Run run = run(next);
+    earlier.add(new Restart(next.start(), run));
+    return run;
   }
 
   Outcomes harms(Scenario scenario) {
