@@ -27,6 +27,7 @@ import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,13 +41,30 @@ import java.util.stream.Stream;
  * {@code private int failures = 0;}. Fields that hold clients, and lazily initialized fields, stay
  * tracked.
  */
-record MutableFields(
-    FieldChanges fieldChanges,
-    FieldWrites writes,
-    Relevance relevance,
-    List<LibrarySemantics> semantics) {
+final class MutableFields {
 
   private static final Set<String> FILLED_LATER = Set.of("String", "Map", "Properties", "Optional");
+
+  private final FieldChanges fieldChanges;
+  private final FieldWrites writes;
+  private final Relevance relevance;
+  private final List<LibrarySemantics> semantics;
+  private final Map<TypeSymbol, Boolean> holdsClient = new HashMap<>();
+
+  MutableFields(
+      FieldChanges fieldChanges,
+      FieldWrites writes,
+      Relevance relevance,
+      List<LibrarySemantics> semantics) {
+    this.fieldChanges = fieldChanges;
+    this.writes = writes;
+    this.relevance = relevance;
+    this.semantics = semantics;
+  }
+
+  FieldWrites writes() {
+    return writes;
+  }
 
   /** Who calls the setters of an object. */
   enum Setters {
@@ -251,7 +269,8 @@ record MutableFields(
    * within one execution.
    */
   private boolean keepsProtocolFlags(TypeSymbol type) {
-    return fields(type).stream().anyMatch(this::isForClient);
+    return holdsClient.computeIfAbsent(
+        type, first -> fields(type).stream().anyMatch(this::isForClient));
   }
 
   private boolean isForClient(FieldSymbol field) {

@@ -19,13 +19,14 @@ import java.util.stream.Stream;
 /**
  * Combines several library models into one {@link LibrarySemantics}. All are told of events; where
  * one answer is needed, the first model that has one decides. It caches which models each library
- * method concerns.
+ * method concerns, and which types they know.
  */
 public final class CompositeSemantics implements LibrarySemantics {
   private final List<LibrarySemantics> parts;
   private final Map<List<String>, Concerned> byTypeAndMethod = new HashMap<>();
 
   private final Map<String, List<LibrarySemantics>> byHook = new HashMap<>();
+  private final Map<String, Boolean> knownTypes = new HashMap<>();
 
   /**
    * The parts that the calls of one method concern, and those of them that observe or fail them.
@@ -184,7 +185,8 @@ public final class CompositeSemantics implements LibrarySemantics {
 
   @Override
   public boolean knowsType(String qualifiedName) {
-    return parts.stream().anyMatch(part -> part.knowsType(qualifiedName));
+    return knownTypes.computeIfAbsent(
+        qualifiedName, name -> parts.stream().anyMatch(part -> part.knowsType(name)));
   }
 
   @Override
