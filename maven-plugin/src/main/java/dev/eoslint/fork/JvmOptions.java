@@ -22,8 +22,8 @@ public final class JvmOptions {
   }
 
   /**
-   * Returns the JVM options that choose the garbage collector. Java does not start if the user
-   * names another.
+   * Returns the JVM options that choose the garbage collector and size the memory. Java does not
+   * start if the user names another collector.
    */
   public static List<String> collector() throws IOException {
     return read("collector.options");
