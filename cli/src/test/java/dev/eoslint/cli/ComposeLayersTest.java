@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -109,6 +110,67 @@ final class ComposeLayersTest {
     service("compose.prod.yaml", "extends: {file: base.yml, service: app}, env_file: own.env");
 
     assertThat(rentals.results()).contains("base.yml" + AUTO_COMMITS);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          environment: [VARIABLE=true]       | env_file: off.env                | compose.yaml
+          environment: [VARIABLE=false]      | env_file: on.env                 |
+          env_file: off.env                  | env_file: on.env                 | on.env
+          env_file: on.env                   | env_file: [on.env, off.env]      |
+          env_file: on.env                   | environment: [VARIABLE=false]    |
+          environment: [JAVA_OPTS=-DKEY=true] | environment: [JAVA_OPTS=-Xmx1g] |
+          command: [--KEY=true]              | command: --debug                 |
+          command: [--KEY=true]              | environment: [TZ=UTC]            | compose.yaml
+          environment: [VARIABLE=true]       | environment: !override [TZ=UTC]  |
+          environment: [VARIABLE=true]       | environment: !reset null         |
+          env_file: on.env                   | env_file: !reset []              |
+          env_file: on.env, environment: [VARIABLE=false] | environment: !override {TZ: UTC} | on.env
+          """)
+  void filesAreMergedBeforeVariablesAreWorkedOut(String first, String second, String harmful)
+      throws IOException {
+    if ((first + second).contains("on.env")) {
+      rentals.write("on.env", "VARIABLE=true");
+    }
+    if ((first + second).contains("off.env")) {
+      rentals.write("off.env", "VARIABLE=false");
+    }
+    service("compose.yaml", first);
+    service("compose.prod.yaml", second);
+    rentals.write("up.sh", "docker compose -f compose.yaml -f compose.prod.yaml up");
+
+    assertThat(rentals.results())
+        .isEqualTo(harmful == null ? List.of() : List.of(harmful + AUTO_COMMITS));
+  }
+
+  @Test
+  void tagReplacesAWholeService() throws IOException {
+    service("compose.yaml", "environment: [VARIABLE=true]");
+    rentals.write("compose.prod.yaml", "services:~  rentals: !override {image: bikes/rentals}");
+    rentals.write("up.sh", "docker compose -f compose.yaml -f compose.prod.yaml up");
+
+    assertThat(rentals.results()).isEmpty();
+  }
+
+  @Test
+  void envFileProvesNothingWhereTheMainFileMayBeatIt() throws IOException {
+    rentals.write("off.env", "VARIABLE=false");
+    service("compose.yaml", "environment: [VARIABLE=true]");
+    service("compose.prod.yaml", "env_file: off.env");
+
+    rentals.assertOnlyUnchecked();
+  }
+
+  @Test
+  void mainFileBeatsTheEnvFileOfItsOverrideFile() throws IOException {
+    rentals.write("off.env", "VARIABLE=false");
+    service("compose.yaml", "deploy: {replicas: 2}, environment: [VARIABLE=true]");
+    rentals.write("compose.override.yaml", "services:~  rentals: {env_file: off.env}");
+
+    assertThat(rentals.results()).containsExactly("compose.yaml" + AUTO_COMMITS);
   }
 
   @ParameterizedTest

@@ -5,6 +5,8 @@ import java.util.regex.Pattern;
 
 /** The one form of flat keys. */
 public final class FlatKeys {
+  /** Ends the key of an entry which says that nothing of earlier files counts under that key. */
+  public static final String REPLACES = "!";
 
   private static final Pattern BRACKETED_NAME =
       Pattern.compile("\\.?\\[([^\\[\\]]*[^0-9\\[\\]][^\\[\\]]*)]");

@@ -10,6 +10,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
 import org.snakeyaml.engine.v2.events.AliasEvent;
+import org.snakeyaml.engine.v2.events.CollectionStartEvent;
 import org.snakeyaml.engine.v2.events.Event;
 import org.snakeyaml.engine.v2.events.MappingStartEvent;
 import org.snakeyaml.engine.v2.events.NodeEvent;
@@ -164,10 +165,18 @@ final class YamlComposer {
     Event event = events.next();
     while (event instanceof NodeEvent) {
       YamlNode key = node(event, depth + 1);
-      pairs.add(new YamlNode.Pair(key, node(events.next(), depth + 1)));
+      Event value = events.next();
+      pairs.add(new YamlNode.Pair(key, node(value, depth + 1), tagOf(value)));
       event = events.next();
     }
     return new YamlNode.Mapping(List.copyOf(pairs), start, offset(event.getEndMark()));
+  }
+
+  private static String tagOf(Event event) {
+    if (event instanceof CollectionStartEvent collection) {
+      return collection.getTag().orElse("");
+    }
+    return event instanceof ScalarEvent scalar ? scalar.getTag().orElse("") : "";
   }
 
   private YamlNode sequence(int start, int depth) throws UnreadableYamlException {

@@ -22,6 +22,11 @@ final class YamlFlattener {
   /** How many nodes may come through aliases; real files stay far below, alias bombs far above. */
   private static final int MAXIMUM_ALIASED_NODES = 20_000;
 
+  /** The tags by which a Compose file replaces or removes what an earlier one has set. */
+  private static final String OVERRIDE = "!override";
+
+  private static final String RESET = "!reset";
+
   private final SourceText text;
   private final TemplateText template;
   private final ReadBudget budget;
@@ -83,7 +88,14 @@ final class YamlFlattener {
       YamlNode key = merged.pair().key();
       YamlNode value = merged.pair().value();
       aliasDepth += merged.throughAlias() ? 1 : 0;
-      flatten(joined(path, restored(name.get())), Optional.of(key), value, value);
+      String flatKey = joined(path, restored(name.get()));
+      String tag = merged.pair().tag();
+      if (tag.equals(OVERRIDE) || tag.equals(RESET)) {
+        add(flatKey + FlatKeys.REPLACES, Optional.of(key), "", ValueStyle.NULL, key);
+      }
+      if (!tag.equals(RESET)) {
+        flatten(flatKey, Optional.of(key), value, value);
+      }
       aliasDepth -= merged.throughAlias() ? 1 : 0;
     }
   }

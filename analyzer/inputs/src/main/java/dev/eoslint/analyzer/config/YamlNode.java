@@ -23,6 +23,10 @@ sealed interface YamlNode {
   /** A place that repeats an anchored node, which is never an alias itself. */
   record Alias(YamlNode target, int start, int end) implements YamlNode {}
 
-  /** A key and its value in a mapping. */
-  record Pair(YamlNode key, YamlNode value) {}
+  /**
+   * A key and its value in a mapping.
+   *
+   * @param tag that of the value, such as {@code !override}; empty if it has none
+   */
+  record Pair(YamlNode key, YamlNode value, String tag) {}
 }

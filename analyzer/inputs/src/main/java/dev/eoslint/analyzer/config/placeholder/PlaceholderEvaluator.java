@@ -24,6 +24,9 @@ record PlaceholderEvaluator(Site site, PropertyLookup properties) {
       Pattern.compile("\\s*T\\(\\s*java\\.util\\.UUID\\s*\\)\\.randomUUID\\(\\).*");
   private static final Pattern VARIABLE_NAME = Pattern.compile("[A-Z_][A-Z0-9_]*");
 
+  /** Only a shell can cut a value, as in <code>${HOSTNAME##*-}</code>. */
+  private static final Pattern CUT_BY_SHELL = Pattern.compile("[#%/^,]");
+
   /** The defaults of a property called {@code env} that look like the name of a variable. */
   private static final Set<String> STAGES = Set.of("DEV", "LOCAL", "PROD", "QA", "TEST");
 
@@ -73,7 +76,9 @@ record PlaceholderEvaluator(Site site, PropertyLookup properties) {
 
   private Value fromEnvironment(String name, Optional<Supplier<Value>> defaultValue) {
     boolean certain = defaultValue.isEmpty() || InstanceUniqueNames.isAlwaysSet(name);
-    if (certain && InstanceUniqueNames.isInstanceUnique(name)) {
+    if (certain
+        && !CUT_BY_SHELL.matcher(name).find()
+        && InstanceUniqueNames.isInstanceUnique(name)) {
       Value.PerInstance value =
           InstanceUniqueNames.valueOf(name, evidence(name), /* ofEnvironment= */ true, site);
       return defaultValue.map(Supplier::get).map(value::withDefault).orElse(value);

@@ -83,6 +83,13 @@ final class EnvironmentVariables {
       return Value.concatenation(
           composite.parts().stream().map(part -> resolved(part, variables)).toList());
     }
+    if (value instanceof Value.External variable && variable.example().isPresent()) {
+      // A file for development proves no text, but shows a part that differs between instances.
+      Value shown = resolved(new Value.Known(variable.example().get(), value.origins()), variables);
+      return shown.hasPart(Value.PerInstance.class) || shown.hasPart(Value.Random.class)
+          ? shown
+          : value;
+    }
     Optional<String> text = value.text().filter(known -> known.contains("${"));
     Optional<Site> site = value.innermostOrigin();
     return text.isPresent() && site.isPresent()

@@ -4,19 +4,13 @@ import dev.eoslint.analyzer.config.ConfigDocument;
 import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.ConfigurationFiles;
 import dev.eoslint.analyzer.config.FlatKeys;
-import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.Folders;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.function.Predicate;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Writes what the services of a Compose file inherit through {@code extends} into its document. The
@@ -31,22 +25,15 @@ public final class ComposeExtensions {
   /** Bounds a chain of bases, and so ends a cycle. */
   private static final int LONGEST_CHAIN = 16;
 
-  private static final String ENVIRONMENT = "environment";
-  private static final String ENV_FILE = "env_file";
-
-  /** The lists that add to those of the base. Any other list replaces it. */
-  private static final Set<String> JOINED = Set.of(ENVIRONMENT, ENV_FILE, "ports", "volumes");
-
   private static final Pattern PATH =
       Pattern.compile("build(?:\\.context)?|env_file(?:\\[\\d+](?:\\.path)?)?");
 
-  private static final Pattern ITEM = Pattern.compile("(\\w+)\\[(\\d{1,8})(].*)");
-
   private final ConfigurationFiles files;
-  private final Set<Site> replaced = new HashSet<>();
+  private final ComposeMerge merge;
 
-  public ComposeExtensions(ConfigurationFiles files) {
+  public ComposeExtensions(ConfigurationFiles files, ComposeMerge merge) {
     this.files = files;
+    this.merge = merge;
   }
 
   /** Returns the document with the inherited entries of each service. */
@@ -66,11 +53,6 @@ public final class ComposeExtensions {
       }
     }
     return new ConfigDocument(compose.path(), compose.index(), entries);
-  }
-
-  /** Returns the places of the inherited entries that a service has overridden so far. */
-  public Set<Site> replaced() {
-    return Set.copyOf(replaced);
   }
 
   private static String prefixOf(String service) {
@@ -99,7 +81,9 @@ public final class ComposeExtensions {
         service(holder.get(), base.get().value(), depth + 1).stream()
             .map(entry -> moved(entry, holder.get().path(), compose.path()))
             .toList();
-    return inherited.isEmpty() ? own : merged(inherited, own);
+    return inherited.isEmpty()
+        ? own
+        : merge.of(inherited, own.stream().map(ComposeExtensions::followed).toList());
   }
 
   private Optional<ConfigDocument> documentAt(String folder, String path) {
@@ -118,49 +102,10 @@ public final class ComposeExtensions {
         .orElse(entry);
   }
 
-  /**
-   * Returns the own entries and the inherited ones that they do not override. The first own entry
-   * stays first, as the place of the service, and the own {@code env_file} comes last, as it wins.
-   */
-  private List<ConfigEntry> merged(List<ConfigEntry> inherited, List<ConfigEntry> own) {
-    Set<String> overridden =
-        own.stream()
-            .filter(entry -> !isIn(entry, EXTENDS))
-            .flatMap(entry -> subjectOf(entry).stream())
-            .collect(Collectors.toSet());
-    Predicate<ConfigEntry> isOverridden =
-        entry -> subjectOf(entry).filter(overridden::contains).isPresent();
-    inherited.stream().filter(isOverridden).map(ConfigEntry::site).forEach(replaced::add);
-    return Stream.of(
-            own.stream()
-                .filter(entry -> !isIn(entry, ENV_FILE))
-                .map(entry -> isIn(entry, EXTENDS) ? entry.withKey("x-" + entry.key()) : entry),
-            inherited.stream()
-                .filter(isOverridden.negate())
-                .map(entry -> shifted(entry, own.size())),
-            own.stream().filter(entry -> isIn(entry, ENV_FILE)))
-        .flatMap(Function.identity())
-        .toList();
-  }
-
-  private static boolean isIn(ConfigEntry entry, String field) {
-    return FlatKeys.firstName(entry.key()).equals(field);
-  }
-
-  /** Returns what an entry overrides in the base: a variable, a list or a value. */
-  private static Optional<String> subjectOf(ConfigEntry entry) {
-    if (entry.key().startsWith(ENVIRONMENT + "[")) {
-      return Optional.of(ENVIRONMENT + "." + entry.value().split("=", 2)[0]);
-    }
-    return Optional.of(entry.key().split("\\[", 2)[0]).filter(key -> !JOINED.contains(key));
-  }
-
-  /** Moves an item of a joined list behind the first {@code count} positions. */
-  private static ConfigEntry shifted(ConfigEntry entry, int count) {
-    Matcher item = ITEM.matcher(entry.key());
-    return item.matches() && JOINED.contains(item.group(1))
-        ? entry.withKey(
-            item.group(1) + "[" + (Integer.parseInt(item.group(2)) + count) + item.group(3))
+  /** Returns an own entry under a key that shows that its {@code extends} was followed. */
+  private static ConfigEntry followed(ConfigEntry entry) {
+    return FlatKeys.firstName(entry.key()).equals(EXTENDS)
+        ? entry.withKey("x-" + entry.key())
         : entry;
   }
 }

@@ -1,9 +1,13 @@
 package dev.eoslint.analyzer.infra.compose;
 
+import dev.eoslint.analyzer.config.ConfigDocument;
 import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.FlatKeys;
 import dev.eoslint.analyzer.config.ValueStyle;
+import dev.eoslint.analyzer.config.placeholder.PlaceholderSyntax;
+import dev.eoslint.analyzer.infra.workload.CommandLines;
 import dev.eoslint.analyzer.infra.workload.ContainerVariables;
+import dev.eoslint.analyzer.infra.workload.EntryValues;
 import dev.eoslint.analyzer.infra.workload.ImageName;
 import dev.eoslint.analyzer.infra.workload.InstanceCount;
 import dev.eoslint.analyzer.infra.workload.InstanceVariables;
@@ -49,7 +53,15 @@ public final class ComposeReader {
   private static final Pattern TASK =
       Pattern.compile("\\{\\{\\s*\\.(?:Task\\.(?:Slot|ID|Name)|Node\\.Hostname)\\s*}}");
 
+  private static final String HOST_NAME = "HOSTNAME";
+  private static final Pattern SHARED_NAMESPACE = Pattern.compile("host|service:|container:");
+
   private ComposeReader() {}
+
+  /** Returns a document with its values in the syntax of Compose. */
+  public static ManifestView view(ConfigDocument document) {
+    return ManifestView.of(document, EntryValues.asWritten(PlaceholderSyntax.SHELL));
+  }
 
   /** Returns whether a document is that of a Compose file. */
   public static boolean isCompose(ManifestView document) {
@@ -71,7 +83,7 @@ public final class ComposeReader {
    *
    * @param file its path
    */
-  public static List<Workload> workloads(ManifestView document, String file) {
+  static List<Workload> workloads(ManifestView document, String file) {
     Map<List<String>, List<Workload>> equal = new LinkedHashMap<>();
     for (Workload workload : services(document, file)) {
       List<String> group =
@@ -112,23 +124,27 @@ public final class ComposeReader {
                         && CONFIGURATION_PATH.matcher(entry.value()).find()));
   }
 
-  private static ManifestView service(ManifestView document, String name) {
+  /** Returns the entries of a service in a document. */
+  static ManifestView service(ManifestView document, String name) {
     return document.below("services." + name);
+  }
+
+  /** Returns the container of a service. */
+  static WorkloadContainer container(String name, ManifestView service) {
+    return new WorkloadContainer(
+        name,
+        service.value("image").flatMap(ImageName::of),
+        service.value("image").flatMap(ImageName::tagOf),
+        variables(service),
+        WorkloadContainer.Replaced.in(service, "entrypoint", "command"),
+        WorkloadContainer.optionsIn(service, "command"),
+        List.of(),
+        Optional.empty());
   }
 
   private static Workload workload(String name, ManifestView service, String file) {
     String folder = Folders.parent(file);
     Site declaration = service.entries().get(0).site();
-    WorkloadContainer container =
-        new WorkloadContainer(
-            name,
-            service.value("image").flatMap(ImageName::of),
-            service.value("image").flatMap(ImageName::tagOf),
-            variables(service),
-            WorkloadContainer.Replaced.in(service, "entrypoint", "command"),
-            WorkloadContainer.optionsIn(service, "command"),
-            List.of(),
-            Optional.empty());
     List<String> labels = new ArrayList<>();
     service.text("container_name").ifPresent(labels::add);
     return new Workload(
@@ -140,7 +156,7 @@ public final class ComposeReader {
         declaration,
         Deployment.Names.UNKNOWN,
         instances(service),
-        List.of(container),
+        List.of(container(name, service)),
         labels,
         Optional.empty(),
         build(service, folder),
@@ -185,7 +201,8 @@ public final class ComposeReader {
   }
 
   private static boolean isPort(ConfigEntry entry) {
-    if (!FlatKeys.firstName(entry.key()).equals("environment")) {
+    if (!FlatKeys.firstName(entry.key()).equals("environment")
+        && !entry.key().startsWith("env_file.")) {
       return false;
     }
     int equals = entry.value().indexOf('=');
@@ -197,29 +214,50 @@ public final class ComposeReader {
   }
 
   private static Map<String, List<Value>> variables(ManifestView service) {
-    ContainerVariables variables = new ContainerVariables();
+    ContainerVariables variables = ContainerVariables.ofCompose();
     if (canScale(service)) {
-      service
-          .entry("hostname")
-          .ifPresent(entry -> set("HOSTNAME", interpolated(entry), service, variables));
+      setSharedHostName(service, variables);
     }
-    service
-        .below("environment")
-        .entries()
-        .forEach(entry -> set(entry.key(), interpolated(entry), service, variables));
-    for (ConfigEntry entry :
-        service.values("environment").map(ComposeReader::interpolated).toList()) {
-      int equals = entry.value().indexOf('=');
-      String name = equals < 0 ? entry.value() : entry.value().substring(0, equals);
-      String value = equals < 0 ? "${" + name + "}" : entry.value().substring(equals + 1);
-      set(name, entry.withValue(value), service, variables);
-    }
+    environment(service)
+        .forEach((name, entry) -> set(name, interpolated(entry), service, variables));
     variables.addCommand(
-        Stream.of("entrypoint", "command")
-            .flatMap(key -> Stream.concat(service.entry(key).stream(), service.values(key)))
-            .map(ComposeReader::interpolated)
-            .toList());
+        Stream.of("entrypoint", "command").flatMap(key -> arguments(service, key)).toList());
     return variables.toMap();
+  }
+
+  /**
+   * Sets the host name if replicas can have the same: a fixed one, or that of another's network.
+   */
+  private static void setSharedHostName(ManifestView service, ContainerVariables variables) {
+    Stream.of("network_mode", "uts")
+        .flatMap(key -> service.entry(key).stream())
+        .filter(entry -> SHARED_NAMESPACE.matcher(entry.value()).lookingAt())
+        .forEach(entry -> variables.set(HOST_NAME, InstanceVariables.sharedHostName(entry.site())));
+    service
+        .entry("hostname")
+        .ifPresent(entry -> set(HOST_NAME, interpolated(entry), service, variables));
+  }
+
+  /** Returns the entry of each variable: that of {@code environment}, or else of an env file. */
+  private static Map<String, ConfigEntry> environment(ManifestView service) {
+    Map<String, ConfigEntry> all = new LinkedHashMap<>();
+    Stream.of("env_file", "environment")
+        .flatMap(key -> service.below(key).entries().stream())
+        .filter(entry -> !entry.key().endsWith(FlatKeys.REPLACES))
+        .forEach(entry -> all.put(entry.key(), entry));
+    for (ConfigEntry entry : service.values("environment").toList()) {
+      String[] sides = entry.value().split("=", 2);
+      all.put(sides[0], entry.withValue(sides.length == 1 ? "${" + sides[0] + "}" : sides[1]));
+    }
+    return all;
+  }
+
+  /** Returns the arguments under a key, which holds a list of them or one string. */
+  private static Stream<ConfigEntry> arguments(ManifestView service, String key) {
+    return Stream.concat(
+        service.entry(key).map(ComposeReader::interpolated).stream()
+            .flatMap(line -> CommandLines.arguments(line.value()).stream().map(line::withValue)),
+        service.values(key).map(ComposeReader::interpolated));
   }
 
   /**
@@ -234,6 +272,7 @@ public final class ComposeReader {
 
   private static void set(
       String name, ConfigEntry entry, ManifestView service, ContainerVariables variables) {
+    variables.addOptions(name, () -> entry);
     if (entry.style() == ValueStyle.NULL) {
       variables.setPerhaps(name, Value.unknown(entry.site()));
     } else if (TASK.matcher(entry.value()).find()) {

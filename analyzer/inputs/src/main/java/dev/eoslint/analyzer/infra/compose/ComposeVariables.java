@@ -5,12 +5,10 @@ import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.ValueStyle;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -34,27 +32,25 @@ public record ComposeVariables(
   /** Bounds a value in which variables repeat each other. */
   private static final int LONGEST_VALUE = 2_000;
 
-  /** Returns the document with each {@code env_file} as entries of {@code environment}. */
+  /** Returns the document with the variables of each {@code env_file} as entries below that key. */
   public ConfigDocument appliedTo(ConfigDocument compose) {
     Map<String, ConfigEntry> known = new HashMap<>();
     project.forEach(entry -> known.put(entry.key(), interpolated(entry, known)));
     List<ConfigEntry> entries = new ArrayList<>();
     Map<String, ConfigEntry> fromFiles = new LinkedHashMap<>();
-    Set<String> inline = new HashSet<>();
     for (ConfigEntry written : compose.entries()) {
       Matcher variable = ENVIRONMENT.matcher(written.key());
       Matcher file = ENV_FILE.matcher(written.key());
       if (variable.matches()) {
         String name =
             variable.group(2) != null ? variable.group(2) : written.value().split("=", 2)[0];
-        inline.add(variable.group(1) + ".environment." + name);
         entries.add(variable(written, name, variable.group(2) == null, known));
         continue;
       }
       ConfigEntry entry = interpolated(written, known);
       entries.add(entry);
       if (file.matches()) {
-        String prefix = file.group(1) + ".environment.";
+        String prefix = file.group(1) + ".env_file.";
         envFile
             .apply(entry.value())
             .forEach(
@@ -64,7 +60,6 @@ public record ComposeVariables(
                         interpolated(each, known).withKey(prefix + each.key())));
       }
     }
-    fromFiles.keySet().removeAll(inline);
     entries.addAll(fromFiles.values());
     return new ConfigDocument(compose.path(), compose.index(), entries);
   }

@@ -48,6 +48,9 @@ final class ModuleImages {
   private static final Pattern SET_NAME =
       Pattern.compile("(?m)^\\h*+#.*+|(?<![\\w.$-])(?<!\\$[{(])(?:-D|--)?+([A-Za-z_][\\w.-]*+)");
 
+  private static final Pattern EVALUATES_OPTIONS =
+      Pattern.compile("\\b(?:eval|sh -c)\\s.{0,400}?(?:OPT|\\$[@*])");
+
   private final ConfigurationFiles files;
   private final Modules modules;
   private final Set<String> manifests;
@@ -98,8 +101,18 @@ final class ModuleImages {
                     target.workloads(),
                     target.inProduction(),
                     deployed,
-                    name -> filesSetting(name, module).anyMatch(path -> !manifests.contains(path))))
+                    name -> filesSetting(name, module).anyMatch(path -> !manifests.contains(path)),
+                    file.image().starts("eval")
+                        || startScripts(file)
+                            .anyMatch(
+                                script -> script.withoutComments().mentions(EVALUATES_OPTIONS))))
         .toList();
+  }
+
+  private Stream<SourceText> startScripts(Dockerfile dockerfile) {
+    return files.ofKind(FileKind.SHELL).stream()
+        .filter(script -> dockerfile.image().starts(script.name()))
+        .map(files::text);
   }
 
   /** Returns whether a script, which is not followed, may tell Spring Boot where its files are. */
@@ -121,9 +134,7 @@ final class ModuleImages {
   }
 
   private Stream<CoverageGap> gapsInStartScripts(Dockerfile dockerfile) {
-    return files.ofKind(FileKind.SHELL).stream()
-        .filter(script -> dockerfile.image().starts(script.name()))
-        .map(files::text)
+    return startScripts(dockerfile)
         .flatMap(
             script ->
                 IntStream.rangeClosed(1, script.lineCount())

@@ -2,16 +2,15 @@ package dev.eoslint.analyzer.infra.deployment;
 
 import dev.eoslint.analyzer.config.ConfigDocument;
 import dev.eoslint.analyzer.config.ConfigurationFiles;
-import dev.eoslint.analyzer.config.placeholder.PlaceholderSyntax;
 import dev.eoslint.analyzer.config.spring.SpringEnvironment;
 import dev.eoslint.analyzer.infra.compose.ComposeExtensions;
+import dev.eoslint.analyzer.infra.compose.ComposeMerge;
 import dev.eoslint.analyzer.infra.compose.ComposeReader;
 import dev.eoslint.analyzer.infra.compose.ComposeStages;
 import dev.eoslint.analyzer.infra.helm.HelmReader;
 import dev.eoslint.analyzer.infra.kubernetes.KubernetesReader;
 import dev.eoslint.analyzer.infra.kustomize.Overlay;
 import dev.eoslint.analyzer.infra.workload.DeployedContainer;
-import dev.eoslint.analyzer.infra.workload.EntryValues;
 import dev.eoslint.analyzer.infra.workload.ManifestScan;
 import dev.eoslint.analyzer.infra.workload.ManifestView;
 import dev.eoslint.analyzer.infra.workload.Workload;
@@ -34,32 +33,33 @@ final class WorkloadReader {
   private final ConfigurationFiles files;
   private final EnvFiles envFiles;
   private final HelmReader charts;
+  private final ComposeMerge merge = new ComposeMerge();
   private final ComposeExtensions extensions;
   private final List<DeployedContainer> containers = new ArrayList<>();
 
   WorkloadReader(ConfigurationFiles files, EnvFiles envFiles) {
     this.files = files;
     this.envFiles = envFiles;
-    this.extensions = new ComposeExtensions(files);
+    this.extensions = new ComposeExtensions(files, merge);
     this.charts = HelmReader.of(files);
   }
 
   List<Workload> read() {
-    List<Workload> services = new ArrayList<>();
+    ComposeStages services = new ComposeStages(files, merge);
     List<ConfigDocument> manifests = new ArrayList<>();
     for (SourceFile file : files.ofKind(FileKind.YAML)) {
       if (!charts.owns(file) && mayBeManifest(file)) {
         for (ConfigDocument document : files.documents(file).toList()) {
-          if (ComposeReader.isCompose(inShell(document))
+          if (ComposeReader.isCompose(ComposeReader.view(document))
               || (file.name().contains("compose") && document.find("kind").isEmpty())) {
-            services.addAll(ofCompose(document, file));
+            services.add(ofCompose(document, file), file.path());
           } else {
             manifests.add(document);
           }
         }
       }
     }
-    List<Workload> all = new ArrayList<>(ComposeStages.assembled(services, files));
+    List<Workload> all = new ArrayList<>(services.assembled());
     all.addAll(ofKubernetes(manifests));
     int number = 0;
     for (List<Workload> parts : charts.readings()) {
@@ -75,7 +75,7 @@ final class WorkloadReader {
    * workload.
    */
   Set<Site> overridden() {
-    return extensions.replaced();
+    return merge.replaced();
   }
 
   /** Returns the containers that {@link #read} has met, as each file describes them. */
@@ -134,8 +134,10 @@ final class WorkloadReader {
         .toList();
   }
 
-  private List<Workload> ofCompose(ConfigDocument document, SourceFile file) {
-    ManifestView compose = inShell(envFiles.appliedTo(extensions.appliedTo(document), file));
+  /** Returns a Compose document with all that it refers to, and notes its containers. */
+  private ManifestView ofCompose(ConfigDocument document, SourceFile file) {
+    ManifestView compose =
+        ComposeReader.view(envFiles.appliedTo(extensions.appliedTo(document), file));
     boolean overridden =
         files.ofKind(FileKind.YAML).stream()
             .anyMatch(
@@ -150,11 +152,7 @@ final class WorkloadReader {
                     "",
                     ComposeReader.profiles(compose, service.name()),
                     !overridden && ComposeReader.isConfiguredInline(compose, service.name())));
-    return ComposeReader.workloads(compose, file.path());
-  }
-
-  private static ManifestView inShell(ConfigDocument document) {
-    return ManifestView.of(document, EntryValues.asWritten(PlaceholderSyntax.SHELL));
+    return compose;
   }
 
   private void addContainers(

@@ -23,8 +23,6 @@ final class HelmTemplate implements EntryValues {
 
   static final Pattern ACTION = Pattern.compile("\\{\\{[^{}]*+}}");
 
-  private static final String UNRENDERED = "${unrendered}";
-
   private final SourceText text;
   private final TemplateBlocks blocks;
   private final HelmValues values;

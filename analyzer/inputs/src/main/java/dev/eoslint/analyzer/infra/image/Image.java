@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.infra.image;
 
 import dev.eoslint.analyzer.config.DockerInstruction.Text;
 import dev.eoslint.analyzer.config.placeholder.InstanceUniqueNames;
+import dev.eoslint.analyzer.infra.workload.Expansion;
 import dev.eoslint.analyzer.model.CommonPart;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Site;
@@ -184,7 +185,7 @@ public final class Image {
 
   /** Variables are filled in by the build, so {@code $HOSTNAME} is not that of a container. */
   Value expanded(String written, Site site) {
-    return Expansion.of(
+    return Expansion.byDocker(
         written,
         site,
         name ->

@@ -2,7 +2,9 @@ package dev.eoslint.analyzer.infra.image;
 
 import dev.eoslint.analyzer.config.DockerInstruction.Text;
 import dev.eoslint.analyzer.config.placeholder.InstanceUniqueNames;
+import dev.eoslint.analyzer.infra.workload.Expansion;
 import dev.eoslint.analyzer.infra.workload.JavaCommand;
+import dev.eoslint.analyzer.infra.workload.ShellQuotes;
 import dev.eoslint.analyzer.infra.workload.Workload;
 import dev.eoslint.analyzer.infra.workload.WorkloadContainer;
 import dev.eoslint.analyzer.model.Provenance;
@@ -35,6 +37,9 @@ public final class Launch {
   /** {@code $0}, {@code $1} or {@code "$@"}. */
   private static final Pattern PARAMETER = Pattern.compile("\"?\\$\\{?([\\d@*])}?\"?");
 
+  /** A reference that Spring does not resolve. */
+  private static final Pattern ONLY_FOR_SHELL = Pattern.compile("\\$[\\w(]|`");
+
   private final Image image;
   private final List<Workload> workloads;
   private final boolean inProduction;
@@ -60,14 +65,24 @@ public final class Launch {
    *
    * @param deployed what {@code workloads} and launch scripts set
    * @param maybeSet whether a file that is not understood may set a name
+   * @param evaluates whether a shell reads the options once more, as after {@code eval}
    */
   public static Map<String, Value> variables(
       Image image,
       List<Workload> workloads,
       boolean inProduction,
       Map<String, Value> deployed,
-      Predicate<String> maybeSet) {
-    return new Launch(image, workloads, inProduction, deployed, maybeSet).run();
+      Predicate<String> maybeSet,
+      boolean evaluates) {
+    Map<String, Value> all = new Launch(image, workloads, inProduction, deployed, maybeSet).run();
+    all.replaceAll(
+        (name, value) ->
+            evaluates
+                    && name.contains(".")
+                    && value.text().filter(ONLY_FOR_SHELL.asPredicate()).isPresent()
+                ? unknown(name, value)
+                : value);
+    return Map.copyOf(all);
   }
 
   private Map<String, Value> run() {
@@ -88,7 +103,7 @@ public final class Launch {
     options.addAll(wordsOf("_JAVA_OPTIONS"));
     setProperties("-D", options);
     setProperties("--", line);
-    return Map.copyOf(variables);
+    return variables;
   }
 
   /** An empty value, and one for a name such as {@code POD_NAME}, only hold the place. */
@@ -165,13 +180,18 @@ public final class Launch {
         .subList(0, hasScript ? script : arguments.size())
         .forEach(argument -> add(unless(replaces, List.of(literal(argument))), line));
     if (hasScript) {
+      ShellQuotes quotes = new ShellQuotes();
       for (Text piece : Word.piecesOf(arguments.get(script))) {
         String written = command.inShell() ? piece.written() : unquoted(piece);
+        int valueStart = written.indexOf('=') + 1;
+        quotes.read(written.substring(0, valueStart));
+        String quote = quotes.open();
+        quotes.read(written.substring(valueStart) + " ");
         Matcher parameter = PARAMETER.matcher(written);
         List<Word> words =
             parameter.matches()
                 ? parameters(parameter.group(1), command, script)
-                : expanded(written, piece.site());
+                : expanded(written, quote, piece.site());
         add(unless(replaces, words), line);
       }
     }
@@ -214,7 +234,8 @@ public final class Launch {
     return json.written().replace("\\\"", "").replace("\"", "").replace("\\\\", "\\");
   }
 
-  private List<Word> expanded(String written, Site site) {
+  /** Returns the words that a shell makes of one whose value starts within {@code quote}. */
+  private List<Word> expanded(String written, String quote, Site site) {
     return Expansion.onlyVariable(written)
         .map(this::wordsOf)
         .orElseGet(
@@ -223,8 +244,10 @@ public final class Launch {
                     Word.of(
                         written,
                         value ->
-                            Expansion.of(
-                                value, site, name -> Optional.ofNullable(variables.get(name))))));
+                            Expansion.byShell(
+                                Value.known(quote + value, site),
+                                site,
+                                name -> Optional.ofNullable(variables.get(name))))));
   }
 
   private List<Word> wordsOf(String name) {

@@ -125,7 +125,7 @@ public final class KubernetesReader {
 
   /** Returns a container that gets all files and variables of the ConfigMaps and Secrets. */
   public WorkloadContainer withAllData() {
-    ContainerVariables variables = new ContainerVariables();
+    ContainerVariables variables = ContainerVariables.ofPod();
     List<MountedFile> mounted = new ArrayList<>();
     for (ConfigMap map : configMaps.values().stream().flatMap(List::stream).toList()) {
       map.data()

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.infra.kubernetes;
 
+import dev.eoslint.analyzer.infra.workload.InstanceVariables;
 import dev.eoslint.analyzer.infra.workload.ManifestView;
 import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.model.Site;
@@ -42,10 +43,7 @@ public final class PodFields {
    */
   static Optional<Value> sharedHostName(ManifestView pod, String kind) {
     if (pod.text("spec.hostNetwork").filter("true"::equals).isPresent()) {
-      return pod.site("spec.hostNetwork")
-          .map(
-              site ->
-                  new Value.External(HOST_NAME, Optional.of(Value.unknown(site)), List.of(site)));
+      return pod.site("spec.hostNetwork").map(InstanceVariables::sharedHostName);
     }
     return pod.value("spec.hostname")
         .filter(name -> !kind.equals("StatefulSet") && pod.text("spec.hostname").isPresent());

@@ -7,10 +7,10 @@ import dev.eoslint.analyzer.infra.workload.InstanceVariables;
 import dev.eoslint.analyzer.infra.workload.ManifestView;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -24,7 +24,7 @@ record PodVariables(ConfigMaps configMaps, Map<String, Value> possible, boolean 
   private static final String PROFILES = "SPRING_PROFILES_ACTIVE";
 
   Map<String, List<Value>> of(ManifestView container, Optional<Value> hostName) {
-    ContainerVariables variables = new ContainerVariables();
+    ContainerVariables variables = ContainerVariables.ofPod();
     possible.forEach(variables::setPerhaps);
     for (ManifestView source : container.items("envFrom")) {
       Optional<String> configMap = source.written("configMapRef.name");
@@ -46,11 +46,17 @@ record PodVariables(ConfigMaps configMaps, Map<String, Value> possible, boolean 
     container
         .items("env")
         .forEach(item -> item.text("name").ifPresent(name -> add(name, item, variables)));
-    variables.addCommand(
-        Stream.of("command", "args").flatMap(container::values).map(container::rendered).toList());
-    Map<String, List<Value>> all = new LinkedHashMap<>(variables.toMap());
-    hostName.ifPresent(name -> all.putIfAbsent(PodFields.HOST_NAME, List.of(name)));
-    return all;
+    List<ConfigEntry> command =
+        Stream.of("command", "args")
+            .flatMap(container::values)
+            .map(argument -> inCommand(container.rendered(argument), variables))
+            .toList();
+    // The runtime adds this one, so a shell sees it and Kubernetes does not.
+    hostName
+        .filter(any -> !variables.isSet(PodFields.HOST_NAME))
+        .ifPresent(name -> variables.set(PodFields.HOST_NAME, name));
+    variables.addCommand(command);
+    return variables.toMap();
   }
 
   private void add(String name, ManifestView item, ContainerVariables variables) {
@@ -63,7 +69,9 @@ record PodVariables(ConfigMaps configMaps, Map<String, Value> possible, boolean 
           PodFields.value(
               field.get(), name, item.site("valueFrom.fieldRef.fieldPath").orElse(site)));
     } else if (value.isPresent()) {
-      variables.set(name, asPassedOn(value.get(), variables), item);
+      variables.addOptions(name, () -> inCommand(item.rendered(value.get()), variables));
+      variables.set(name, asPassedOn(value.get(), item, variables), item);
+      variables.seenAt(name, value.get().site());
     } else {
       addReferenced(name, item, site, variables);
     }
@@ -88,11 +96,29 @@ record PodVariables(ConfigMaps configMaps, Map<String, Value> possible, boolean 
     }
   }
 
-  /** What is not rendered can define more variables, though hardly HOSTNAME. */
-  private ConfigEntry asPassedOn(ConfigEntry entry, ContainerVariables earlier) {
-    return entry.withValue(
-        InstanceVariables.inKubernetes(
-            entry.value(),
-            name -> !earlier.isSet(name) && (complete || InstanceUniqueNames.isNameOfPod(name))));
+  /**
+   * Returns an entry with the references escaped that Kubernetes passes on. It is rendered first if
+   * a chart's values bring such a reference.
+   */
+  private ConfigEntry asPassedOn(ConfigEntry entry, ManifestView item, ContainerVariables earlier) {
+    ConfigEntry rendered = item.rendered(entry);
+    String escaped = InstanceVariables.inKubernetes(rendered.value(), undefined(earlier));
+    return escaped.contains("$$(") && !entry.value().contains("$(")
+        ? rendered.withValue(escaped)
+        : entry.withValue(InstanceVariables.inKubernetes(entry.value(), undefined(earlier)));
+  }
+
+  private ConfigEntry inCommand(ConfigEntry rendered, ContainerVariables earlier) {
+    return rendered.withValue(
+        InstanceVariables.inPodCommand(
+            rendered.value(), undefined(earlier).and(InstanceUniqueNames::isInstanceUnique)));
+  }
+
+  /**
+   * Returns a test for the variables that Kubernetes cannot fill in. What is not rendered can
+   * define more of them, though hardly the name of the host.
+   */
+  private Predicate<String> undefined(ContainerVariables earlier) {
+    return name -> !earlier.isSet(name) && (complete || name.equalsIgnoreCase(PodFields.HOST_NAME));
   }
 }

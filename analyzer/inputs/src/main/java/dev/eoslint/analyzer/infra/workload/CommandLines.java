@@ -1,6 +1,6 @@
 package dev.eoslint.analyzer.infra.workload;
 
-import dev.eoslint.analyzer.config.placeholder.InstanceUniqueNames;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -9,17 +9,20 @@ import java.util.stream.Stream;
 /** Finds properties and variables that command lines set. */
 public final class CommandLines {
 
-  private static final String WORD = "(\"[^\"]*\"|'[^']*'|[^\\s;&|]*)";
+  private static final String UNQUOTED = "\\$\\([^()]*+\\)|`[^`]*+`|[^\\s;&|]";
+  private static final Pattern VALUE =
+      Pattern.compile("(?:\"[^\"]*+\"|'[^']*+'|" + UNQUOTED + ")*+");
+
+  /** Options within one pair of quotes are split later, at their spaces. */
+  private static final Pattern VALUE_IN_QUOTES = Pattern.compile("(?:" + UNQUOTED + ")*+");
 
   private static final Pattern PROPERTY =
-      Pattern.compile("(?<![\\w-])(?:--|-D)([A-Za-z][\\w.\\[\\]-]*)=" + WORD);
+      Pattern.compile("(?<![\\w.\\[\\]-])(?:--|-D)([A-Za-z][\\w.\\[\\]-]*+)=");
+  private static final Pattern VARIABLE = Pattern.compile("(?<![^\\s;&|(])([A-Z_][A-Z0-9_]*+)=");
 
-  private static final Pattern VARIABLE =
-      Pattern.compile("(?:^|[\\s;&|(])(?:export\\s+)?([A-Z_][A-Z0-9_]*)=" + WORD);
-
-  /** In {@code $$(NAME)}, the reference to a variable of Kubernetes is escaped. */
-  private static final Pattern REFERENCE =
-      Pattern.compile("(?!(?<=\\$)\\$\\([A-Z])\\$[{(]?([A-Za-z_][A-Za-z0-9_]*)|`(hostname)");
+  private static final String QUOTED = "\"((?:[^\"\\\\]++|\\\\(?s:.))*+)\"|'([^']*+)'";
+  private static final Pattern QUOTES = Pattern.compile(QUOTED);
+  private static final Pattern ARGUMENT = Pattern.compile("(?:" + QUOTED + "|[^\\s\"'])++");
 
   private static final Pattern TOKEN =
       Pattern.compile("(?:=\"[^\"]*+\"|='[^']*+'|\\$\\([^()]*+\\)|[^\\s;&|\"'])++|[;&|]");
@@ -30,16 +33,49 @@ public final class CommandLines {
    * Something that a command line sets.
    *
    * @param name a variable, or a property of Java or Spring
-   * @param value its value without quotes, with references as they are written
+   * @param word its value as it is written, after the quote that is open where it starts
    */
-  record Assignment(String name, String value) {}
+  record Assignment(String name, String word) {
+
+    /** Returns the value without quotes, with references as they are written. */
+    String value() {
+      return unquoted(word);
+    }
+  }
 
   /** Returns what a command line sets, variables before properties. */
   static List<Assignment> assignments(String commandLine) {
     return Stream.of(VARIABLE, PROPERTY)
-        .flatMap(pattern -> pattern.matcher(commandLine).results())
-        .map(found -> new Assignment(found.group(1), unquoted(found.group(2))))
+        .flatMap(names -> assignments(commandLine, names).stream())
         .toList();
+  }
+
+  private static List<Assignment> assignments(String commandLine, Pattern names) {
+    List<Assignment> found = new ArrayList<>();
+    ShellQuotes quotes = new ShellQuotes();
+    int end = 0;
+    for (Matcher name = names.matcher(commandLine); name.find(end); ) {
+      quotes.read(commandLine.substring(end, name.end()));
+      Matcher value = (quotes.open().isEmpty() ? VALUE : VALUE_IN_QUOTES).matcher(commandLine);
+      end = value.region(name.end(), commandLine.length()).lookingAt() ? value.end() : name.end();
+      String written = commandLine.substring(name.end(), end);
+      found.add(new Assignment(name.group(1), quotes.open() + written));
+      quotes.read(written);
+    }
+    return found;
+  }
+
+  /** Returns the arguments that Compose makes of a command in one string. It expands nothing. */
+  public static List<String> arguments(String commandLine) {
+    return ARGUMENT.matcher(commandLine).results().map(word -> unquoted(word.group())).toList();
+  }
+
+  /**
+   * Returns whether an argument is a script, as the one after {@code sh -c} is. Only a shell can
+   * run several words that are passed as one, so the entry point need not be known.
+   */
+  static boolean isScript(String argument) {
+    return !argument.startsWith("-") && argument.chars().anyMatch(Character::isWhitespace);
   }
 
   /** Returns the next part of a command line without each {@code -D} that goes to the program. */
@@ -69,17 +105,14 @@ public final class CommandLines {
         .map(found -> found.group(1));
   }
 
-  /** Returns whether a value takes the name of the host or pod, in whatever way it cuts it. */
-  public static boolean readsOwnName(String value) {
-    return REFERENCE
-        .matcher(value)
-        .results()
-        .anyMatch(
-            name -> name.group(2) != null || InstanceUniqueNames.isInstanceUnique(name.group(1)));
-  }
-
   private static String unquoted(String word) {
-    boolean quoted = word.length() >= 2 && (word.charAt(0) == '"' || word.charAt(0) == '\'');
-    return quoted ? word.substring(1, word.length() - 1) : word;
+    return QUOTES
+        .matcher(word)
+        .replaceAll(
+            quoted ->
+                Matcher.quoteReplacement(
+                    quoted.group(1) == null
+                        ? quoted.group(2)
+                        : quoted.group(1).replace("\\\"", "\"")));
   }
 }

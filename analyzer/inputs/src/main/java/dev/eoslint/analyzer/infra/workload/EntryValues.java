@@ -10,6 +10,8 @@ import dev.eoslint.analyzer.model.Value;
 
 /** What the entries of a manifest come to. */
 public interface EntryValues {
+  /** Stands for an unknown part of a {@linkplain #rendered rendered} entry. */
+  String UNRENDERED = "${unrendered}";
 
   /** Returns whether an entry is part of the manifest. */
   Presence presence(ConfigEntry entry);

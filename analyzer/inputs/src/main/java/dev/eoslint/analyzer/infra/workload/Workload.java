@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -135,7 +134,7 @@ public record Workload(
         main.declaration,
         main.names,
         Stream.concat(instances.stream(), other.instances.stream()).reduce(InstanceCount::greater),
-        mergedContainers(other, WorkloadContainer::merge),
+        mergedContainers(other),
         union(labels, other.labels),
         chart,
         union(build, other.build),
@@ -147,8 +146,9 @@ public record Workload(
    * Returns this service as Compose merges it from several files.
    *
    * @param layers the service in each of them, including this one; later values win
+   * @param container the one that their merged entries describe
    */
-  public Workload mergedFrom(List<Workload> layers) {
+  public Workload mergedFrom(List<Workload> layers, WorkloadContainer container) {
     Workload merged = layers.stream().reduce(Workload::overriddenBy).orElse(this);
     Set<String> bases =
         layers.stream()
@@ -157,14 +157,21 @@ public record Workload(
             .collect(Collectors.toSet());
     List<Unrendered> unrendered =
         layers.stream().flatMap(layer -> layer.rendering.unrendered().stream()).toList();
-    return merged.as(this, new Rendering(rendering.source(), bases, unrendered));
+    return merged.as(this, container, new Rendering(rendering.source(), bases, unrendered));
+  }
+
+  /** Returns this service with the variables that Compose gives {@code merged}. */
+  public Workload withVariablesOf(WorkloadContainer merged) {
+    return as(this, containers.get(0).withVariablesOf(merged), rendering);
   }
 
   /**
-   * Returns this service where it is not known whether Compose merges it with {@code base}. What
-   * only the base sets is then unknown, and the base's replicas may overlap.
+   * Returns this service where it is not known whether Compose merges it with {@code base}. What a
+   * merge would change is then unknown, and the base's replicas may overlap.
+   *
+   * @param merged the container after a merge
    */
-  public Workload perhapsOverriding(Workload base) {
+  public Workload perhapsOverriding(Workload base, WorkloadContainer merged) {
     return new Workload(
         platform,
         scope,
@@ -174,7 +181,7 @@ public record Workload(
         declaration,
         names,
         instances,
-        mergedContainers(base, WorkloadContainer::perhapsOverriding),
+        List.of(containers.get(0).or(merged)),
         labels,
         chart,
         build,
@@ -192,7 +199,7 @@ public record Workload(
         declaration,
         names,
         other.instances.or(this::instances),
-        mergedContainers(other, WorkloadContainer::overriddenBy),
+        containers,
         labels,
         chart,
         union(build, other.build),
@@ -200,8 +207,11 @@ public record Workload(
         rendering);
   }
 
-  /** Returns a copy with the scope and declaration of {@code own}, and the given rendering. */
-  private Workload as(Workload own, Rendering layered) {
+  /**
+   * Returns a copy with the scope and declaration of {@code own}, and the given container and
+   * rendering.
+   */
+  private Workload as(Workload own, WorkloadContainer container, Rendering layered) {
     return new Workload(
         platform,
         own.scope,
@@ -211,7 +221,7 @@ public record Workload(
         own.declaration,
         names,
         instances,
-        containers,
+        List.of(container),
         labels,
         chart,
         build,
@@ -219,11 +229,10 @@ public record Workload(
         layered);
   }
 
-  private List<WorkloadContainer> mergedContainers(
-      Workload other, BinaryOperator<WorkloadContainer> join) {
+  private List<WorkloadContainer> mergedContainers(Workload other) {
     Map<String, WorkloadContainer> merged = new LinkedHashMap<>();
     Stream.concat(containers.stream(), other.containers.stream())
-        .forEach(container -> merged.merge(container.name(), container, join));
+        .forEach(container -> merged.merge(container.name(), container, WorkloadContainer::merge));
     return List.copyOf(merged.values());
   }
 

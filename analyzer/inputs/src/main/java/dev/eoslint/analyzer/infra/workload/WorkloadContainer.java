@@ -66,25 +66,27 @@ public record WorkloadContainer(
         .collect(Collectors.toSet());
   }
 
-  WorkloadContainer overriddenBy(WorkloadContainer other) {
-    Map<String, List<Value>> kept = new HashMap<>(variables);
-    kept.keySet().removeAll(other.variables.keySet());
-    return new WorkloadContainer(name, image, tag, kept, replaced, options, files, workingFolder)
-        .merge(other);
-  }
-
-  /** Returns this container with an unknown value for each variable that only {@code base} sets. */
-  WorkloadContainer perhapsOverriding(WorkloadContainer base) {
+  /** Returns this container with an unknown value for each variable that {@code other} changes. */
+  WorkloadContainer or(WorkloadContainer other) {
     Map<String, List<Value>> all = new HashMap<>(variables);
-    base.variables.forEach(
-        (variable, values) ->
-            all.putIfAbsent(
+    other.variables.forEach(
+        (variable, values) -> {
+          if (!values.equals(variables.get(variable))) {
+            all.put(
                 variable,
                 values.stream()
                     .<Value>map(
                         value -> new Value.External(variable, Optional.empty(), value.origins()))
-                    .toList()));
+                    .toList());
+          }
+        });
     return new WorkloadContainer(name, image, tag, all, replaced, options, files, workingFolder);
+  }
+
+  /** Returns this container with the variables of {@code other} in place of its own. */
+  public WorkloadContainer withVariablesOf(WorkloadContainer other) {
+    return new WorkloadContainer(
+        name, image, tag, other.variables, replaced, options, files, workingFolder);
   }
 
   /** Returns this container with what another file says of it. */

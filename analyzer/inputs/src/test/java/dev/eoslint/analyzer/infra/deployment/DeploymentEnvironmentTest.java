@@ -169,7 +169,12 @@ final class DeploymentEnvironmentTest {
         "[\"sh\", \"-c\", \"ORDERS_ID=tx-$(hostname) java -jar x.jar\"] | ORDERS_ID"
       })
   void commandLinesSetPropertiesAndVariables(String arguments, String name) {
-    tree.with("k8s/orders.yaml", manifestText("args: " + arguments));
+    tree.with(
+        "k8s/orders.yaml",
+        manifestText(
+            "args: "
+                + arguments
+                + "\n          env: [{name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]"));
 
     assertThat(variable(name).map(value -> value.hasPart(Value.PerInstance.class))).contains(true);
   }

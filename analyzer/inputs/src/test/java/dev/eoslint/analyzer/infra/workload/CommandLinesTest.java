@@ -1,11 +1,11 @@
 package dev.eoslint.analyzer.infra.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.eoslint.analyzer.infra.workload.CommandLines.Assignment;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class CommandLinesTest {
@@ -16,17 +16,18 @@ final class CommandLinesTest {
             CommandLines.assignments(
                 "java -Xmx1g -Dkafka.id=one -Dplain=two -jar app.jar --spring.kafka.id='three"
                     + " four'"))
+        .extracting(Assignment::name, Assignment::value)
         .containsExactly(
-            new Assignment("kafka.id", "one"),
-            new Assignment("plain", "two"),
-            new Assignment("spring.kafka.id", "three four"));
+            tuple("kafka.id", "one"),
+            tuple("plain", "two"),
+            tuple("spring.kafka.id", "three four"));
   }
 
   @Test
   void shellsSetVariables() {
     assertThat(CommandLines.assignments("export A=1; B=\"x y\" C=2 exec java"))
-        .containsExactly(
-            new Assignment("A", "1"), new Assignment("B", "x y"), new Assignment("C", "2"));
+        .extracting(Assignment::name, Assignment::value)
+        .containsExactly(tuple("A", "1"), tuple("B", "x y"), tuple("C", "2"));
   }
 
   @ParameterizedTest
@@ -35,17 +36,9 @@ final class CommandLinesTest {
     assertThat(CommandLines.assignments(commandLine)).isEmpty();
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "tx-$HOSTNAME, true",
-    "tx-${HOSTNAME##*-}, true",
-    "tx-$(hostname), true",
-    "tx-`hostname`, true",
-    "$(POD_NAME), true",
-    "tx-$STAGE, false",
-    "HOSTNAME, false"
-  })
-  void theOwnNameIsTakenByReference(String value, boolean expected) {
-    assertThat(CommandLines.readsOwnName(value)).isEqualTo(expected);
+  @Test
+  void composeSplitsACommandAtSpacesOutsideQuotes() {
+    assertThat(CommandLines.arguments("sh  -c \"echo 'a' \\\"b\\\"\" --x='1 2'"))
+        .containsExactly("sh", "-c", "echo 'a' \"b\"", "--x=1 2");
   }
 }
