@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The profiles that the code activates count beside those of the deployment. */
+/** The profiles and properties that the code sets count beside those of the deployment. */
 final class ProfilesOfCodeTest {
   private DeployedRentals rentals;
 
@@ -67,6 +67,48 @@ final class ProfilesOfCodeTest {
     deployWithProfile();
 
     rentals.assertOnlyUnchecked();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "if (args.length > 0) "})
+  void addedProfileEndsTheDefaultOne(String condition) throws IOException {
+    start(
+        "var app = new SpringApplication(App.class); "
+            + condition
+            + "app.setAdditionalProfiles(OWN); app.run(args);");
+    rentals.addPackaged("KEY=true");
+    rentals.write(ofProfile("default"), "KEY=false");
+
+    assertThat(rentals.results()).contains(PACKAGED + AUTO_COMMITS);
+  }
+
+  @Test
+  void includedProfileEndsTheDefaultOneUnlessThatIsActivated() throws IOException {
+    rentals.addPackaged("KEY=true~spring.profiles.include=kafka");
+    rentals.write(ofProfile("default"), "KEY=false");
+    assertThat(rentals.results()).contains(PACKAGED + AUTO_COMMITS);
+
+    rentals.addPackaged("spring.profiles.active=default");
+    assertThat(rentals.results()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, false", "false, true"})
+  void systemPropertyOfTheMainMethodLeavesASettingOpen(boolean packaged, boolean set)
+      throws IOException {
+    start("System.setProperty(\"KEY\", \"" + set + "\"); SpringApplication.run(App.class, args);");
+    rentals.addPackaged("KEY=" + packaged);
+
+    rentals.assertOnlyUnchecked();
+  }
+
+  @Test
+  void defaultsOfTheBuilderLeaveASettingOpenIfTheyAreForKafka() throws IOException {
+    start("new SpringApplicationBuilder(App.class).properties(\"KEY=true\").run(args);");
+    rentals.assertOnlyUnchecked();
+
+    start("new SpringApplicationBuilder(App.class).properties(\"server.port=80\").run(args);");
+    assertThat(rentals.results()).isEmpty();
   }
 
   private void deployWithProfile() throws IOException {

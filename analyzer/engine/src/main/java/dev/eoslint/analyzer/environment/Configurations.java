@@ -138,7 +138,9 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
     SpringEnvironment environment =
         deployments.read(
             unit.main(),
-            (given, reads) -> SpringEnvironment.of(contents, attached(), given, reads));
+            (given, reads) ->
+                SpringEnvironment.of(
+                    contents, attached(), new StartupProperties(project).over(given), reads));
     Optional<AddedProfiles> added = new ProfileCalls(project).added();
     environment =
         environment

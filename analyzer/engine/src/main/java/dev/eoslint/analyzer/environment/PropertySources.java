@@ -69,14 +69,15 @@ record PropertySources(List<ConfigDocument> documents, boolean complete) {
     PropertySources all =
         new PropertySources(
             List.of(),
-            OTHER_SOURCES.stream()
-                .allMatch(
-                    word ->
-                        project.filesContaining(word).stream()
-                            .noneMatch(
-                                file ->
-                                    mayConcernKafka(file, project)
-                                        && ADDITION.matcher(project.contentOf(file)).find())));
+            !new StartupProperties(project).mayHaveDefaultsForKafka()
+                && OTHER_SOURCES.stream()
+                    .allMatch(
+                        word ->
+                            project.filesContaining(word).stream()
+                                .noneMatch(
+                                    file ->
+                                        mayConcernKafka(file, project)
+                                            && ADDITION.matcher(project.contentOf(file)).find())));
     for (SourceFile file : project.filesContaining(WORD)) {
       boolean completeBefore = all.complete();
       String text = project.contentOf(file);

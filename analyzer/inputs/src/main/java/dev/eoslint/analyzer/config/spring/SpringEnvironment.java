@@ -139,7 +139,10 @@ public final class SpringEnvironment {
     Set<String> names = new TreeSet<>();
     layers.forEach(layer -> names.addAll(layer.layer().profileNames()));
     names.addAll(groups.keySet());
-    names.remove("default");
+    if (names.remove("default")) {
+      // Even a profile without settings matters then, since it ends the default one.
+      names.addAll(added.possible());
+    }
     added.certain().forEach(names::remove);
     List<String> found = new ArrayList<>(names);
     for (RankedLayer layer : layers) {
@@ -147,10 +150,24 @@ public final class SpringEnvironment {
           Stream.concat(Stream.of(Optional.<String>empty()), found.stream().map(Optional::of))
               .anyMatch(profile -> layer.layer().holds(active(profile)));
       if (!reached) {
-        layer.layer().label().ifPresent(found::add);
+        layer
+            .layer()
+            .label()
+            .filter(label -> !label.equals("default") || activatesDefault())
+            .ifPresent(found::add);
       }
     }
     return List.copyOf(found);
+  }
+
+  /**
+   * Returns whether a file activates the profile {@code default}, which any other one ends
+   * otherwise.
+   */
+  private boolean activatesDefault() {
+    return layers.stream()
+        .flatMap(each -> Layer.texts(each.layer().document(), ProfileActivation.PROPERTY).stream())
+        .anyMatch(name -> name.contains("default"));
   }
 
   /**
