@@ -12,7 +12,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.FileSystemUtils;
 
-/** Needs {@code helm} and {@code kustomize} on the PATH. The suite "environments" installs them. */
+/**
+ * Needs {@code helm}, {@code kustomize} and {@code docker-compose} on the PATH. The suite
+ * "environments" installs them.
+ */
 @Tag("slow")
 final class EnvironmentsTest {
   private static final long SEED = Long.getLong("environments.seed", 1);

@@ -38,9 +38,10 @@ final class Generator {
       plan.base.secret().put("KAFKA_USER", plan.name);
     }
     Deployment deployment =
-        switch (choices.feature("tool", "helm 9, kustomize 7, plain 4")) {
+        switch (plan.tool) {
           case "helm" -> new Chart(plan, choices).deployment();
           case "kustomize" -> new Overlays(plan, choices).deployment();
+          case "compose" -> new ComposeFiles(plan, choices).deployment();
           default -> PlainManifests.deployment(plan, choices);
         };
     Map<String, String> files = application.files(plan, choices);
@@ -136,6 +137,7 @@ final class Generator {
 
   /** Mistakes are more frequent than in life, since equal values would hide which source won. */
   private String value(Setting setting, String source) {
+    String ownName = plan.inCompose() ? "-${HOSTNAME}-" : "-${POD_NAME}-";
     return switch (setting) {
       case ISOLATION -> choices.chance(65) ? "read_committed" : "read_uncommitted";
       case AUTO_COMMIT -> String.valueOf(choices.chance(35));
@@ -145,8 +147,7 @@ final class Generator {
               + source
               + (choices.chance(50)
                   ? "-"
-                  : choices.oneOf(
-                      "-${POD_NAME}-", "-${POD_NAME}-", "-${HOSTNAME}-", "-${random.uuid}-"));
+                  : choices.oneOf(ownName, ownName, "-${HOSTNAME}-", "-${random.uuid}-"));
     };
   }
 }

@@ -13,13 +13,13 @@ record Overrides(Plan plan, Choices choices) {
 
   void property(Layer layer, String key, String value) {
     switch (choices.feature("by", "variable 15, args 2, tool-options 2, json 1")) {
-      case "args" -> layer.arguments().put(key, forKubelet(value));
+      case "args" -> layer.arguments().put(key, respelled(value));
       case "tool-options" -> {
         String name = "JAVA_TOOL_OPTIONS";
         String others =
             current(layer, name, "-XX:MaxRAMPercentage=75")
                 .replaceFirst(" -D" + Pattern.quote(key) + "=\\S*", "");
-        layer.variables().put(name, others + " -D" + key + "=" + forKubelet(value));
+        layer.variables().put(name, others + " -D" + key + "=" + respelled(value));
       }
       case "json" -> json(layer, key, value);
       default ->
@@ -32,13 +32,13 @@ record Overrides(Plan plan, Choices choices) {
     String place = choices.feature("in", "env 11, ConfigMap 8, Secret 1");
     boolean staysInline = plan.refersToKeys && plan.union().variables().containsKey(name);
     if (staysInline || (place.equals("env") && !isReferredTo(name))) {
-      layer.variables().put(name, forKubelet(value));
+      layer.variables().put(name, respelled(value));
     } else {
       boolean secret =
           isReferredTo(name) ? plan.union().secret().containsKey(name) : place.equals("Secret");
       // The kubelet expands nothing in these, which some teams do not know.
       (secret ? layer.secret() : layer.configMap())
-          .put(name, choices.chance(30) ? forKubelet(value) : value);
+          .put(name, choices.chance(30) ? respelled(value) : value);
     }
   }
 
@@ -67,7 +67,17 @@ record Overrides(Plan plan, Choices choices) {
     return layer.over(plan.base).variables().getOrDefault(name, otherwise);
   }
 
-  private static String forKubelet(String value) {
-    return value.replace("${POD_NAME}", "$(POD_NAME)");
+  /** Returns a value with its reference in one of the spellings that teams try, right or wrong. */
+  private String respelled(String value) {
+    if (!value.contains("${POD_NAME}") && !value.contains("${HOSTNAME}")) {
+      return value;
+    }
+    String spelling =
+        switch (choices.feature("reference", "parentheses 3, braces 2, bare 1")) {
+          case "parentheses" -> "\\$($1)";
+          case "bare" -> "\\$$1";
+          default -> "$0";
+        };
+    return value.replaceAll("\\$\\{(POD_NAME|HOSTNAME)}", spelling);
   }
 }

@@ -9,6 +9,7 @@ import java.util.Optional;
  */
 final class Plan {
   final String name;
+  final String tool;
   final String workingFolder;
   final Optional<Mount> mount;
   final Layer base = new Layer();
@@ -28,9 +29,12 @@ final class Plan {
 
   Plan(Choices choices) {
     name = choices.oneOf("order-relay", "billing", "shipment-service", "ledger-writer");
+    tool = choices.feature("tool", "helm 9, kustomize 7, plain 4, compose 5");
     workingFolder = choices.oneOf("/app", "/app", "/opt/app", "/workspace");
     mount =
-        choices.chance(35) ? Optional.of(Mount.choose(choices, workingFolder)) : Optional.empty();
+        !inCompose() && choices.chance(35)
+            ? Optional.of(Mount.choose(choices, workingFolder))
+            : Optional.empty();
     refersToKeys = choices.has("key-refs", 20);
     encodesSecrets = choices.chance(50);
     nestsJson = choices.chance(60);
@@ -39,6 +43,10 @@ final class Plan {
       environments.put("dev", new Layer());
     }
     Service.COMPARED.forEach(each -> environments.put(each, new Layer()));
+  }
+
+  boolean inCompose() {
+    return tool.equals("compose");
   }
 
   /** Has each key that some environment has. */

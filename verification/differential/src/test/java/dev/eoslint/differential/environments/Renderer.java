@@ -10,6 +10,11 @@ import java.nio.file.Path;
 interface Renderer {
   String render(Path repository) throws IOException, InterruptedException;
 
+  /** Returns what one replica gets from the rendered manifests. */
+  default Pod start(String rendered, String hostName) throws IOException {
+    return new Kubelet(rendered).start(hostName);
+  }
+
   static Renderer running(String... command) {
     return repository -> {
       Path errors = repository.resolveSibling("errors.txt");

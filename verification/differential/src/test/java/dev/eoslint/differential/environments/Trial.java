@@ -32,16 +32,16 @@ record Trial(Map<String, String> rendered, List<Truth> truths, JsonNode why) {
     Map<String, String> rendered = new TreeMap<>();
     List<Truth> truths = new ArrayList<>();
     for (String environment : Service.COMPARED) {
-      String manifests = service.renderers().get(environment).render(repository);
+      Renderer renderer = service.renderers().get(environment);
+      String manifests = renderer.render(repository);
       rendered.put(environment, manifests);
-      Kubelet kubelet = new Kubelet(manifests);
       Boot boot =
           new Boot(
               repository.resolve(Application.RESOURCES),
               scratch.resolve(environment),
               service.workingFolder());
-      Map<Setting, String> first = boot.settings(kubelet.start("pod1"));
-      Map<Setting, String> second = boot.settings(kubelet.start("pod2"));
+      Map<Setting, String> first = boot.settings(renderer.start(manifests, "pod1"));
+      Map<Setting, String> second = boot.settings(renderer.start(manifests, "pod2"));
       for (Setting setting : Setting.values()) {
         truths.add(new Truth(environment, setting, first.get(setting), second.get(setting)));
       }
