@@ -7,12 +7,14 @@ import dev.eoslint.analyzer.infra.deployment.Environment;
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.Environments;
 import dev.eoslint.analyzer.project.Modules;
+import dev.eoslint.analyzer.source.Deferred;
 import dev.eoslint.analyzer.source.SourceFile;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -57,53 +59,65 @@ record FileAudience(
   }
 
   /**
-   * Returns the modules whose containers get the file, or else those that its path, the keys around
-   * the value or its text name, or else those of the project around it.
+   * Returns for each value of a file the modules whose containers get the file, or else those that
+   * its path, the keys around the value or its text name, or else those of the project around it.
+   * What holds for the whole file is worked out once.
    */
-  Set<ApplicationModule> of(SourceFile file, OutsideValue value) {
-    Set<ApplicationModule> meant = new LinkedHashSet<>();
-    applicationsOf(file, value)
-        .forEach(each -> meant.addAll(workspace.modules().deployedWith(each)));
-    value.name().ifPresent(name -> meant.retainAll(Set.of(name.module())));
-    return meant;
+  Function<OutsideValue, Set<ApplicationModule>> of(SourceFile file) {
+    List<ApplicationModule> receivers = receiversOf(file);
+    Function<OutsideValue, List<ApplicationModule>> applications =
+        receivers.isEmpty() ? byNames(file) : any -> receivers;
+    return value -> {
+      Set<ApplicationModule> meant = new LinkedHashSet<>();
+      applications
+          .apply(value)
+          .forEach(each -> meant.addAll(workspace.modules().deployedWith(each)));
+      value.name().ifPresent(name -> meant.retainAll(Set.of(name.module())));
+      return meant;
+    };
   }
 
-  private List<ApplicationModule> applicationsOf(SourceFile file, OutsideValue value) {
-    Modules modules = workspace.modules();
-    List<ApplicationModule> receivers =
-        modules.all().stream()
-            .filter(
-                module ->
-                    deployments.environments().getOrDefault(module, List.of()).stream()
-                        .flatMap(Environment::sources)
-                        .anyMatch(file.path()::equals))
-            .toList();
-    if (!receivers.isEmpty()) {
-      return receivers;
-    }
+  private List<ApplicationModule> receiversOf(SourceFile file) {
+    return workspace.modules().all().stream()
+        .filter(
+            module ->
+                deployments.environments().getOrDefault(module, List.of()).stream()
+                    .flatMap(Environment::sources)
+                    .anyMatch(file.path()::equals))
+        .toList();
+  }
+
+  private Function<OutsideValue, List<ApplicationModule>> byNames(SourceFile file) {
     ApplicationModule project = projectOf(file);
-    List<ApplicationModule> around = modules.all().stream().filter(project::includes).toList();
+    List<ApplicationModule> around =
+        workspace.modules().all().stream().filter(project::includes).toList();
+    String path = file.path().substring(project.root().length());
+    Deferred<Boolean> forAnother = new Deferred<>(() -> isForAnotherClient(file, around));
+    Deferred<List<ApplicationModule>> mentioned =
+        new Deferred<>(
+            () ->
+                namedIn(workspace.configuration().text(file).withoutComments().content(), around));
+    return value -> {
+      List<ApplicationModule> named = namedIn(path + "/" + keysAround(value), around);
+      if (!named.isEmpty()) {
+        return named;
+      } else if (value.assignment().name().startsWith("spring.") && forAnother.get()) {
+        return List.of();
+      }
+      return value.name().isPresent() || mentioned.get().isEmpty() ? around : mentioned.get();
+    };
+  }
+
+  /** Returns the start of a value's name, before what an application takes. */
+  private static String keysAround(OutsideValue value) {
     String written = value.assignment().name();
-    String keys =
-        written.substring(
-            0,
-            written.length()
-                - value
-                    .nameInApplication()
-                    .map(String::length)
-                    .orElse(written.length() - written.indexOf('.') - 1));
-    List<ApplicationModule> named =
-        namedIn(file.path().substring(project.root().length()) + "/" + keys, around);
-    if (!named.isEmpty()) {
-      return named;
-    } else if (written.startsWith("spring.") && isForAnotherClient(file, around)) {
-      return List.of();
-    }
-    List<ApplicationModule> mentioned =
-        value.name().isPresent()
-            ? List.of()
-            : namedIn(workspace.configuration().text(file).withoutComments().content(), around);
-    return mentioned.isEmpty() ? around : mentioned;
+    return written.substring(
+        0,
+        written.length()
+            - value
+                .nameInApplication()
+                .map(String::length)
+                .orElse(written.length() - written.indexOf('.') - 1));
   }
 
   /**

@@ -5,13 +5,33 @@ import dev.eoslint.analyzer.config.ConfigFile;
 import dev.eoslint.analyzer.config.ConfigurationFiles;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.SourceFile;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Says how the user gets a value checked that stands in a file which no client is seen to get. */
-record OutsideSteps(ConfigurationFiles files) {
+final class OutsideSteps {
+  private final SourceFile file;
+
+  /** The entries that can be named, by the lines of their values. A manifest has none. */
+  private final Map<Integer, List<ConfigEntry>> byLine;
+
+  OutsideSteps(SourceFile file, ConfigurationFiles files) {
+    this.file = file;
+    this.byLine =
+        files
+            .read(file)
+            .filter(ConfigFile::complete)
+            .filter(content -> content.entries().noneMatch(entry -> entry.key().equals("kind")))
+            .stream()
+            .flatMap(ConfigFile::entries)
+            .collect(Collectors.groupingBy(entry -> entry.valueSite().startLine()));
+  }
+
   /** Returns a sentence. Only a file in a language that is read can be named itself. */
-  String of(SourceFile file, OutsideValue value) {
-    return partWith(file, value)
+  String of(OutsideValue value) {
+    return partWith(value)
             .map(
                 part ->
                     "If production uses it, name '%s%s' under 'configuration' in .eoslint.yml."
@@ -22,13 +42,7 @@ record OutsideSteps(ConfigurationFiles files) {
   }
 
   /** Returns the key of the part that gives an application the value; empty text for all. */
-  private Optional<String> partWith(SourceFile file, OutsideValue value) {
-    Optional<ConfigFile> content = files.read(file).filter(ConfigFile::complete);
-    if (content.stream()
-        .flatMap(ConfigFile::entries)
-        .anyMatch(entry -> entry.key().equals("kind"))) {
-      return Optional.empty();
-    }
+  private Optional<String> partWith(OutsideValue value) {
     int line = value.assignment().site().startLine();
     return value
         .nameInApplication()
@@ -38,9 +52,8 @@ record OutsideSteps(ConfigurationFiles files) {
                     .filter(any -> file.kind() == FileKind.PROPERTIES))
         .flatMap(
             name ->
-                content.stream()
-                    .flatMap(ConfigFile::entries)
-                    .filter(entry -> entry.valueSite().startLine() == line)
+                byLine.getOrDefault(line, List.of()).stream()
+                    .limit(OutsideValues.MOST_KEYS_IN_LINE)
                     .flatMap(entry -> partAround(entry, name).stream())
                     .findFirst());
   }

@@ -32,6 +32,9 @@ record OutsideValue(MainSetting setting, Assignment assignment, Optional<Feeding
   private static final Pattern EXPRESSION =
       Pattern.compile("\\$\\{[^}]*+|\\$\\([^)]*+|\\$\\w++|\\{\\{[^}]*+|%[Hi]\\b");
 
+  /** The expressions that neither Kubernetes, a template nor the application expands. */
+  private static final Pattern ONLY_FOR_SHELL = Pattern.compile("\\$(?:\\w|\\((?:[a-z]|HOSTNAME))");
+
   /**
    * A name in an expression, other than an input of Terraform or of a chart, which replicas share.
    */
@@ -79,6 +82,10 @@ record OutsideValue(MainSetting setting, Assignment assignment, Optional<Feeding
         ? EXPRESSION
             .matcher(assignment.value())
             .results()
+            .filter(
+                expression ->
+                    assignment.readByShell()
+                        || !ONLY_FOR_SHELL.matcher(expression.group()).lookingAt())
             .flatMap(expression -> OPERAND.matcher(expression.group()).results())
             .map(MatchResult::group)
             .anyMatch(

@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceText;
 import dev.eoslint.analyzer.source.SourceTree;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -17,7 +18,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Searches files of any language for the values that they may give the main settings. */
@@ -49,6 +49,12 @@ final class OutsideValues {
   private static final Pattern KAFKA_TOOL =
       Pattern.compile(
           "-console-(?:consumer|producer)|kafka-(?:acls|transactions|verifiable)|-perf-test|\\bk(?:afka)?cat\\s");
+
+  /** Bounds the keys that are compared with each name of their line. A line is listed only once. */
+  static final int MOST_KEYS_IN_LINE = 200;
+
+  /** A longer word is data. Taking it apart as a name would take long. */
+  private static final int LONGEST_NAME = 500;
 
   private final ConfigurationFiles files;
   private final List<FeedingName> names;
@@ -86,23 +92,35 @@ final class OutsideValues {
     SourceText text = files.text(file).withoutComments();
     boolean program = PROGRAM.matcher(file.name()).matches();
     Map<Integer, List<String>> nested = file.kind() == FileKind.YAML ? keysByLine(file) : Map.of();
-    return IntStream.rangeClosed(1, text.lineCount())
-        .filter(line -> nested.containsKey(line) || hasWord(text.line(line)))
-        .boxed()
-        .flatMap(
-            line ->
-                Assignments.in(text, line).stream()
-                    .map(each -> qualified(each, nested.getOrDefault(line, List.of()))))
-        .flatMap(this::of)
-        .filter(
-            each ->
-                each.nameInApplication().isPresent()
-                    || !(program || runsKafkaTool(text, each.assignment().site().startLine())))
-        .toList();
+    List<OutsideValue> found = new ArrayList<>();
+    boolean ofTool = false;
+    int command = 1;
+    for (int number = 1; number <= text.lineCount(); number++) {
+      if (!nested.containsKey(number) && !hasWord(text.line(number))) {
+        continue;
+      }
+      // Each line is read once for the command that it belongs to.
+      for (; command <= number; command++) {
+        ofTool =
+            (ofTool && text.line(command - 1).stripTrailing().endsWith("\\"))
+                || KAFKA_TOOL.matcher(text.line(command)).find();
+      }
+      boolean onlyOfApplication = program || ofTool;
+      List<String> keys = nested.getOrDefault(number, List.of());
+      Assignments.in(text, number).stream()
+          .distinct()
+          .flatMap(each -> of(qualified(each, keys)))
+          .filter(each -> !onlyOfApplication || each.nameInApplication().isPresent())
+          .forEach(found::add);
+    }
+    return found;
   }
 
   /** Returns the settings that an assignment may give its value. */
   Stream<OutsideValue> of(Assignment assignment) {
+    if (assignment.name().length() > LONGEST_NAME) {
+      return Stream.empty();
+    }
     return Stream.concat(
         OutsideValue.ofKey(assignment),
         names.stream()
@@ -123,8 +141,10 @@ final class OutsideValues {
   }
 
   private static Assignment qualified(Assignment assignment, List<String> keys) {
+    String ending = "." + assignment.name();
     return keys.stream()
-        .filter(key -> key.endsWith("." + assignment.name()))
+        .limit(MOST_KEYS_IN_LINE)
+        .filter(key -> key.endsWith(ending))
         .findFirst()
         .map(assignment::withName)
         .orElse(assignment);
@@ -132,13 +152,5 @@ final class OutsideValues {
 
   private boolean hasWord(String text) {
     return words.stream().anyMatch(text.toLowerCase(Locale.ROOT)::contains);
-  }
-
-  private static boolean runsKafkaTool(SourceText text, int line) {
-    return IntStream.iterate(
-            line,
-            each -> each == line || text.line(each).stripTrailing().endsWith("\\"),
-            each -> each - 1)
-        .anyMatch(each -> KAFKA_TOOL.matcher(text.line(each)).find());
   }
 }

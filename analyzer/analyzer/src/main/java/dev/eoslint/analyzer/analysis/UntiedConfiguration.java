@@ -31,16 +31,17 @@ import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceText;
 import dev.eoslint.analyzer.source.SourceTree;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -284,26 +285,55 @@ final class UntiedConfiguration {
   }
 
   private void search(SourceFile file) {
-    SourceText text = workspace.configuration().text(file).withoutComments();
-    for (OutsideValue value : values.in(file)) {
-      int line = value.assignment().site().startLine();
-      if (tied.getOrDefault(file.path(), Set.of()).contains(value.setting())
-          || isSuperseded(text, line)
-          || removesValue(file, line)
-          || passesValueOn(text, line)
-          || isRead(file, value)) {
+    Set<MainSetting> reaching = tied.getOrDefault(file.path(), Set.of());
+    List<OutsideValue> found =
+        values.in(file).stream().filter(each -> !reaching.contains(each.setting())).toList();
+    if (found.isEmpty()) {
+      return;
+    }
+    IntPredicate idle = idleLines(file);
+    Function<OutsideValue, Set<ApplicationModule>> audienceOf = audience.of(file);
+    OutsideSteps steps = new OutsideSteps(file, workspace.configuration());
+    Map<FeedingName, Boolean> read = new HashMap<>();
+    Set<UnattachedSetting> places = new LinkedHashSet<>();
+    for (OutsideValue value : found) {
+      if (idle.test(value.assignment().site().startLine())
+          || value
+              .name()
+              .filter(name -> read.computeIfAbsent(name, any -> isRead(file, name)))
+              .isPresent()) {
         continue;
       }
       if (value.name().isEmpty()) {
         withKeys.add(file.path());
       }
-      Set<ApplicationModule> meant = audience.of(file, value);
+      Set<ApplicationModule> meant = audienceOf.apply(value);
       if (!(meant.isEmpty() && value.name().isPresent())
           && !changesNothing(value, meant)
           && !isRestated(value, meant)) {
-        open.computeIfAbsent(file, first -> new ArrayList<>()).add(unattached(file, value, meant));
+        places.add(unattached(value, meant, steps.of(value)));
       }
     }
+    if (!places.isEmpty()) {
+      open.put(file, List.copyOf(places));
+    }
+  }
+
+  /**
+   * Returns a test for the lines of a file that set nothing, which reads each of them only once.
+   */
+  private IntPredicate idleLines(SourceFile file) {
+    SourceText text = workspace.configuration().text(file).withoutComments();
+    Set<Integer> superseded =
+        deployments.superseded().stream()
+            .filter(site -> site.file().equals(file.path()))
+            .map(Site::startLine)
+            .collect(Collectors.toSet());
+    Map<Integer, Boolean> idle = new HashMap<>(nullLines(file));
+    idle.values().removeIf(isNull -> !isNull);
+    return line ->
+        idle.computeIfAbsent(
+            line, any -> superseded.contains(lineOfValue(text, line)) || passesValueOn(text, line));
   }
 
   /**
@@ -311,7 +341,7 @@ final class UntiedConfiguration {
    * do harm.
    */
   private UnattachedSetting unattached(
-      SourceFile file, OutsideValue value, Set<ApplicationModule> meant) {
+      OutsideValue value, Set<ApplicationModule> meant, String step) {
     MainSetting setting = value.setting();
     boolean harmsAny =
         switch (setting) {
@@ -332,24 +362,19 @@ final class UntiedConfiguration {
                         .formatted(name.name(), setting.key()))
             .orElseGet(
                 () -> "This may set %s, but no client is seen to get it.".formatted(setting.key())),
-        new OutsideSteps(workspace.configuration()).of(file, value));
+        step);
   }
 
   /** Returns whether the analysis has taken this variable from the file. */
-  private boolean isRead(SourceFile file, OutsideValue value) {
-    return value.name().stream()
-        .anyMatch(
-            name ->
-                isPackaged(file)
-                    || deployments
-                        .environmentsOf(name.module())
-                        .flatMap(each -> each.variables().entrySet().stream())
-                        .filter(
-                            each ->
-                                FeedingName.letters(each.getKey())
-                                    .equals(FeedingName.letters(name.name())))
-                        .flatMap(each -> each.getValue().origins().stream())
-                        .anyMatch(site -> site.file().equals(file.path())));
+  private boolean isRead(SourceFile file, FeedingName name) {
+    return isPackaged(file)
+        || deployments
+            .environmentsOf(name.module())
+            .flatMap(each -> each.variables().entrySet().stream())
+            .filter(
+                each -> FeedingName.letters(each.getKey()).equals(FeedingName.letters(name.name())))
+            .flatMap(each -> each.getValue().origins().stream())
+            .anyMatch(site -> site.file().equals(file.path()));
   }
 
   /**
@@ -403,22 +428,22 @@ final class UntiedConfiguration {
         .anyMatch(value::isRestatedBy);
   }
 
-  /** In a list of variables, the value follows on the line after the name. */
-  private boolean isSuperseded(SourceText text, int line) {
-    int ofValue = text.line(line).stripLeading().startsWith("- name:") ? line + 1 : line;
-    return deployments.superseded().stream()
-        .anyMatch(site -> site.startLine() == ofValue && site.file().equals(text.path()));
+  /** Returns the line of a variable's value, which in a list is the one after its name. */
+  private static int lineOfValue(SourceText text, int line) {
+    return text.line(line).stripLeading().startsWith("- name:") ? line + 1 : line;
   }
 
-  /** Returns whether a line of a chart's values is a null, which sets nothing. */
-  private boolean removesValue(SourceFile file, int line) {
-    return isValuesFile(file.path())
-        && workspace.configuration().read(file).stream()
+  /** Returns for each line of a chart's values whether it is a null, which sets nothing. */
+  private Map<Integer, Boolean> nullLines(SourceFile file) {
+    return !isValuesFile(file.path())
+        ? Map.of()
+        : workspace.configuration().read(file).stream()
             .flatMap(ConfigFile::entries)
-            .filter(entry -> entry.keySite().startLine() == line)
-            .map(entry -> entry.style() == ValueStyle.NULL)
-            .reduce(Boolean::logicalAnd)
-            .orElse(false);
+            .collect(
+                Collectors.toMap(
+                    entry -> entry.keySite().startLine(),
+                    entry -> entry.style() == ValueStyle.NULL,
+                    Boolean::logicalAnd));
   }
 
   /** The setting then stands in the values file, which is tied or a gap by itself. */

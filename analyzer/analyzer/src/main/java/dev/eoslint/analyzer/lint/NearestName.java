@@ -20,6 +20,7 @@ public final class NearestName {
   public static Optional<String> to(String written, Collection<String> names) {
     int mostEdits = written.length() / 3;
     return names.stream()
+        .filter(name -> Math.abs(name.length() - written.length()) <= mostEdits)
         .filter(name -> edits(written, name) <= mostEdits)
         .min(
             Comparator.comparingInt((String name) -> edits(written, name))

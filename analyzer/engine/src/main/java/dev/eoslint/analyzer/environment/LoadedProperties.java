@@ -2,8 +2,6 @@ package dev.eoslint.analyzer.environment;
 
 import dev.eoslint.analyzer.config.AttachedFile;
 import dev.eoslint.analyzer.config.ClientFileRoles;
-import dev.eoslint.analyzer.config.ConfigDocument;
-import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.ConfigFile;
 import dev.eoslint.analyzer.config.ConfigReaders;
 import dev.eoslint.analyzer.config.ConfigurationFiles;
@@ -12,7 +10,6 @@ import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.jdk.ResourceFiles;
 import dev.eoslint.analyzer.engine.state.ConfigMap;
 import dev.eoslint.analyzer.model.Environments;
-import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.source.Folders;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -105,13 +102,19 @@ final class LoadedProperties {
   }
 
   private static ConfigMap asMap(ConfigFile file) {
-    ConfigMap map = ConfigMap.empty();
-    for (ConfigDocument document : file.documents()) {
-      for (ConfigEntry entry : document.entries()) {
-        Value value = Placeholders.parse(entry.value(), entry.valueSite());
-        map = map.with(entry.key(), AbstractValue.of(value), entry.site());
-      }
-    }
+    ConfigMap map =
+        ConfigMap.empty()
+            .withEach(
+                file.entries()
+                    .map(
+                        entry ->
+                            new ConfigMap.Entry(
+                                AbstractValue.of(
+                                    Placeholders.parse(entry.value(), entry.valueSite())),
+                                entry.site(),
+                                entry.key(),
+                                false))
+                    .toList());
     return file.complete() ? map : map.incomplete();
   }
 }

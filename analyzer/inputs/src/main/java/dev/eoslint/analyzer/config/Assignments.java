@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.config;
 
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.SourceText;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,13 +66,19 @@ public final class Assignments {
     List<Assignment> found = new ArrayList<>();
     int start = text.offset(number, 1);
     Site site = new Site(text.path(), number, 1, number, 1);
+    boolean script = FileKind.SHELL.isOf(text.path()) || text.content().startsWith("#!");
+    ShellQuotes quotes = new ShellQuotes();
+    int read = 0;
     for (Matcher name = NAME.matcher(line); name.find(); ) {
+      quotes.read(line.substring(read, name.end()));
+      read = name.end();
+      boolean byShell = script && !quotes.open().equals("'") && !line.startsWith("='", read);
       String written = name.group(2);
       boolean option = name.group(1) != null;
       String before = line.substring(Math.max(name.start() - REACH, 0), name.start());
       valueOf(before, option, textAfter(start + name.end(), text.content()))
           .flatMap(value -> ownPart(written, value))
-          .ifPresent(value -> found.add(new Assignment(written, value, option, site)));
+          .ifPresent(value -> found.add(new Assignment(written, value, option, byShell, site)));
     }
     return found;
   }

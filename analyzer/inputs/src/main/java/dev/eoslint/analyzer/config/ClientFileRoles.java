@@ -24,7 +24,7 @@ public final class ClientFileRoles {
       List.of("spring.", "quarkus.", "micronaut.", "mp.messaging.", "camel.", "log4j.", "%");
   private static final List<String> CONNECTOR_KEYS =
       List.of("connector.class", "config.connector.class");
-  private static final Pattern MIRROR_FLOW = Pattern.compile("\\S+->\\S+\\.enabled");
+  private static final Pattern MIRROR_FLOW = Pattern.compile("(?>\\S+?->)\\S+\\.enabled");
 
   private ClientFileRoles() {}
 

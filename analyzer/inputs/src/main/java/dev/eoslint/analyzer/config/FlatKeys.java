@@ -9,7 +9,7 @@ public final class FlatKeys {
   public static final String REPLACES = "!";
 
   private static final Pattern BRACKETED_NAME =
-      Pattern.compile("\\.?\\[([^\\[\\]]*[^0-9\\[\\]][^\\[\\]]*)]");
+      Pattern.compile("\\.?\\[([0-9]*+[^0-9\\[\\]][^\\[\\]]*+)]");
 
   private FlatKeys() {}
 

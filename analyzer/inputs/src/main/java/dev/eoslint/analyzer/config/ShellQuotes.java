@@ -1,4 +1,4 @@
-package dev.eoslint.analyzer.infra.workload;
+package dev.eoslint.analyzer.config;
 
 import java.util.regex.Pattern;
 

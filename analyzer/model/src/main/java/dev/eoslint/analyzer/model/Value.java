@@ -230,6 +230,9 @@ public sealed interface Value {
     Set<Site> origins = new LinkedHashSet<>();
     for (Value value : values) {
       origins.addAll(value.origins());
+      if (parts.size() > MOST_PARTS) {
+        continue;
+      }
       List<Value> pieces =
           value instanceof Composite composite ? composite.parts() : List.of(value);
       for (Value piece : pieces) {

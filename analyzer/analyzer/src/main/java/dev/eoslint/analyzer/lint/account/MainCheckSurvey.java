@@ -57,8 +57,9 @@ public final class MainCheckSurvey {
                 .thenComparing(CheckedItem::reason))
         .forEach(
             item -> worst.putIfAbsent(new MainFindings.Place(item.check(), item.site()), item));
+    Map<Site, SharedCause> byPlace = SharedCause.byPlace(causes);
     return worst.values().stream()
-        .map(item -> withCause(unlessOff(item, runs), causes, read))
+        .map(item -> withCause(unlessOff(item, runs), byPlace, read))
         .toList();
   }
 
@@ -74,13 +75,11 @@ public final class MainCheckSurvey {
   }
 
   private static CheckedItem withCause(
-      CheckedItem item, List<SharedCause> causes, ReadApplication read) {
+      CheckedItem item, Map<Site, SharedCause> causes, ReadApplication read) {
     if (item.outcome() != CheckedItem.Outcome.NOT_CHECKED) {
       return item;
     }
-    return causes.stream()
-        .filter(cause -> cause.affects(item.site()))
-        .findFirst()
+    return Optional.ofNullable(causes.get(item.site()))
         .map(cause -> cause.explain(item, read))
         .orElse(item);
   }

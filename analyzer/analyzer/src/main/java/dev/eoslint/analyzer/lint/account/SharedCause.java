@@ -6,8 +6,10 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.UnreadInput;
 import dev.eoslint.analyzer.rule.Remedy;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -66,8 +68,11 @@ public record SharedCause(List<UnreadInput> uses) {
         });
   }
 
-  boolean affects(Site place) {
-    return uses.stream().anyMatch(use -> use.place().equals(place));
+  /** Returns the first of the causes at each place that one affects. */
+  static Map<Site, SharedCause> byPlace(List<SharedCause> causes) {
+    Map<Site, SharedCause> byPlace = new HashMap<>();
+    causes.forEach(cause -> cause.uses.forEach(use -> byPlace.putIfAbsent(use.place(), cause)));
+    return byPlace;
   }
 
   boolean createsProducers() {

@@ -211,6 +211,17 @@ public record ConfigMap(
     return new ConfigMap(changed, complete, others, beginning, unseen);
   }
 
+  /** Returns this map after each of {@code added} was put under its spelling, in order. */
+  public ConfigMap withEach(List<Entry> added) {
+    return edited(
+        changed ->
+            added.forEach(
+                entry -> {
+                  changed.remove(entry.spelling());
+                  changed.put(entry.spelling(), entry);
+                }));
+  }
+
   /** Returns this map after the code at {@code site} put {@code value} under {@code key}. */
   public ConfigMap with(String key, AbstractValue value, Site site) {
     return with(key, new Entry(value, site, key, false));

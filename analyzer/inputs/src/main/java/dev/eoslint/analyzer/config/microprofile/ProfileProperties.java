@@ -139,7 +139,9 @@ public final class ProfileProperties {
         .map(
             entry ->
                 new ConfigProperty(
-                    entry.key(), resolve(entry.value().strip(), entry.valueSite()), entry.site()));
+                    entry.key(),
+                    resolve(Placeholders.outsideOfPod(entry.value().strip()), entry.valueSite()),
+                    entry.site()));
   }
 
   /** Returns the value of a text with expressions that is written at {@code site}. */

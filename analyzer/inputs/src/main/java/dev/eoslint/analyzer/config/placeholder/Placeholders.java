@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.config.placeholder;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * Turns texts with placeholders into values.
@@ -27,6 +28,8 @@ public final class Placeholders {
 
   /** A longer text is a document of its own; taking it apart could take long. */
   private static final int MAXIMUM_LENGTH = 2_000;
+
+  private static final Pattern OF_KUBERNETES = Pattern.compile("(?<![$\\\\])\\$\\((\\w++)\\)");
 
   private Placeholders() {}
 
@@ -74,6 +77,19 @@ public final class Placeholders {
     return text.length() > MAXIMUM_LENGTH
         ? Value.unknown(site)
         : PlaceholderParser.parse(text, syntax, new PlaceholderEvaluator(site, properties));
+  }
+
+  /**
+   * Escapes each {@code $(NAME)} of a name that tells instances apart. Kubernetes expands it only
+   * in the description of a pod, and neither in a ConfigMap nor in an application's own files.
+   */
+  public static String outsideOfPod(String text) {
+    return !text.contains("$(")
+        ? text
+        : OF_KUBERNETES
+            .matcher(text)
+            .replaceAll(
+                match -> InstanceUniqueNames.isInstanceUnique(match.group(1)) ? "\\$$0" : "$0");
   }
 
   private static boolean mayHoldPlaceholder(String text) {

@@ -280,7 +280,10 @@ public final class SpringProperties {
       }
       Value value =
           Placeholders.resolve(
-              YamlScalars.text(written.entry()), site, PlaceholderSyntax.PROPERTIES, this::find);
+              Placeholders.outsideOfPod(YamlScalars.text(written.entry())),
+              site,
+              PlaceholderSyntax.PROPERTIES,
+              this::find);
       inProgress.remove(name);
       value = length(value) > MAXIMUM_LENGTH ? Value.unknown(site) : value;
       resolved.put(name, value);

@@ -37,10 +37,11 @@ public record StatedFile(
         variables.entrySet().stream()
             .map(
                 each ->
-                    new Assignment(each.getKey(), each.getValue().display(), false, entry.site())),
+                    new Assignment(
+                        each.getKey(), each.getValue().display(), false, false, entry.site())),
         attached.stream()
             .flatMap(file -> file.content().entries())
-            .map(each -> new Assignment(each.key(), each.value(), false, entry.site())));
+            .map(each -> new Assignment(each.key(), each.value(), false, false, entry.site())));
   }
 
   boolean activatesProfiles() {

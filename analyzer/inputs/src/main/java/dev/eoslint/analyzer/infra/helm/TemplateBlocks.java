@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 final class TemplateBlocks {
 
   private static final Pattern ACTION =
-      Pattern.compile("\\{\\{-?\\s*+(?:/\\*.*?\\*/|(.*?))\\s*-?}}", Pattern.DOTALL);
+      Pattern.compile("\\{\\{-?\\s*+(?:/\\*.*?(?:\\*/|\\z))?+(.*?)(?:-?}}|\\z)", Pattern.DOTALL);
 
   private static final Pattern KEYWORD =
       Pattern.compile("(if|else|with|range|define|block|end)\\b\\s*(.*)", Pattern.DOTALL);
@@ -63,7 +63,7 @@ final class TemplateBlocks {
     Deque<OpenBranch> open = new ArrayDeque<>();
     Matcher action = ACTION.matcher(content);
     while (action.find()) {
-      Matcher keyword = KEYWORD.matcher(action.group(1) == null ? "" : action.group(1));
+      Matcher keyword = KEYWORD.matcher(action.group(1));
       if (!keyword.matches()) {
         continue;
       }

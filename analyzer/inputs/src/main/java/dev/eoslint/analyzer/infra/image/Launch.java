@@ -1,10 +1,10 @@
 package dev.eoslint.analyzer.infra.image;
 
 import dev.eoslint.analyzer.config.DockerInstruction.Text;
+import dev.eoslint.analyzer.config.ShellQuotes;
 import dev.eoslint.analyzer.config.placeholder.InstanceUniqueNames;
 import dev.eoslint.analyzer.infra.workload.Expansion;
 import dev.eoslint.analyzer.infra.workload.JavaCommand;
-import dev.eoslint.analyzer.infra.workload.ShellQuotes;
 import dev.eoslint.analyzer.infra.workload.Workload;
 import dev.eoslint.analyzer.infra.workload.WorkloadContainer;
 import dev.eoslint.analyzer.model.Provenance;

@@ -4,8 +4,8 @@ import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.ConfigFile;
 import dev.eoslint.analyzer.config.ConfigurationFiles;
 import dev.eoslint.analyzer.config.ValueStyle;
+import dev.eoslint.analyzer.config.placeholder.Placeholders;
 import dev.eoslint.analyzer.infra.workload.ContainerVariables;
-import dev.eoslint.analyzer.infra.workload.InstanceVariables;
 import dev.eoslint.analyzer.infra.workload.ManifestView;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Site;
@@ -74,7 +74,7 @@ record ConfigMap(ManifestView manifest) {
             ? files.file(entry.value()).flatMap(files::read)
             : decoded(entry).map(text -> manifest.file(text.withKey(name), files));
     return content
-        .map(file -> file.mapValues(InstanceVariables::inConfigMap))
+        .map(file -> file.mapValues(Placeholders::outsideOfPod))
         .orElseGet(
             () ->
                 new ConfigFile(

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.infra.workload;
 
+import dev.eoslint.analyzer.config.ShellQuotes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -20,7 +21,7 @@ public final class CommandLines {
       Pattern.compile("(?<![\\w.\\[\\]-])(?:--|-D)([A-Za-z][\\w.\\[\\]-]*+)=");
   private static final Pattern VARIABLE = Pattern.compile("(?<![^\\s;&|(])([A-Z_][A-Z0-9_]*+)=");
 
-  private static final String QUOTED = "\"((?:[^\"\\\\]++|\\\\(?s:.))*+)\"|'([^']*+)'";
+  private static final String QUOTED = "\"((?:[^\"\\\\]++|\\\\(?s:.))*+)\"?|'([^']*+)'?";
   private static final Pattern QUOTES = Pattern.compile(QUOTED);
   private static final Pattern ARGUMENT = Pattern.compile("(?:" + QUOTED + "|[^\\s\"'])++");
 

@@ -69,10 +69,7 @@ public final class ContainerVariables {
           return rendered.withValue(InstanceVariables.inPodCommand(rendered.value(), any -> true));
         });
     setFrom(
-        name,
-        entry.withValue(InstanceVariables.inConfigMap(entry.value())),
-        view,
-        PropertyLookup.NONE);
+        name, entry.withValue(Placeholders.outsideOfPod(entry.value())), view, PropertyLookup.NONE);
   }
 
   private void setFrom(String name, ConfigEntry entry, ManifestView view, PropertyLookup earlier) {

@@ -83,15 +83,4 @@ public final class InstanceVariables {
                     ? "\\$$0"
                     : "$0");
   }
-
-  /** Escapes each such {@code $(NAME)}, since Kubernetes expands none in a ConfigMap. */
-  public static String inConfigMap(String text) {
-    return KUBERNETES
-        .matcher(text)
-        .replaceAll(
-            match ->
-                match.group(1) != null && InstanceUniqueNames.isInstanceUnique(match.group(1))
-                    ? "\\$$0"
-                    : "$0");
-  }
 }

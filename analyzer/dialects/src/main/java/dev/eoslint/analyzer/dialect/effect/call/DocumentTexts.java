@@ -15,7 +15,7 @@ public final class DocumentTexts {
   /** The groups are the key, and a value that is an argument's number, a string or a word. */
   private static final Pattern ENTRY =
       Pattern.compile(
-          "([$\\w.]++)['\"]?+\\s*+:\\s*+"
+          "(?<![$\\w.])([$\\w.]++)['\"]?+\\s*+:\\s*+"
               + "(?:['\"]?+\\?(\\d{1,3})|['\"]([^'\"?]*+)['\"]|([-\\w.]++))?+");
 
   private DocumentTexts() {}

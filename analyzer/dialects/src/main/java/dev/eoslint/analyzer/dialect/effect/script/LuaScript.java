@@ -20,7 +20,7 @@ final class LuaScript {
   private static final Set<String> WITHOUT_MARK = ApiTables.names("redis-commands-without-mark");
 
   private static final Pattern TEXT_OR_COMMENT =
-      Pattern.compile("('[^'\\n]*+'|\"[^\"\\n]*+\")|--\\[(=*+)\\[(?s:.*?)\\]\\2\\]|--.*+");
+      Pattern.compile("('[^'\\n]*+'|\"[^\"\\n]*+\")|--\\[(=*+)\\[(?s:.*?)(?:\\]\\2\\]|\\z)|--.*+");
 
   /**
    * The first group shows that the answer is used. The second is the name, if it is written out.
@@ -36,6 +36,11 @@ final class LuaScript {
 
   private static final Pattern ASSIGNED = Pattern.compile("\\b(\\w++)\\s*+$");
   private static final Pattern WORD_BREAK = Pattern.compile("\\W++");
+
+  /** These bound the work, since each command is compared with each other one and with the code. */
+  private static final int MOST_COMMANDS = 100;
+
+  private static final int LONGEST_CODE = 20_000;
 
   private record Command(String name, boolean answers, int start, int end) {}
 
@@ -62,8 +67,11 @@ final class LuaScript {
     return text.contains("redis.call") || text.contains("redis.pcall");
   }
 
-  /** Returns the name of the first such command. */
+  /** Returns the name of the first such command; none in a script that is too large to judge. */
   Optional<String> repeatedCommand() {
+    if (commands.size() > MOST_COMMANDS || code.length() > LONGEST_CODE) {
+      return Optional.empty();
+    }
     return commands.stream()
         .filter(
             command ->
