@@ -11,6 +11,6 @@ public class Door {
 
   @PostMapping("/orders")
   public void accept(String order) {
-    kafka.executeInTransaction(tx -> tx.send("orders", order)); // expect: transactional-api-without-id (unproven)
+    kafka.executeInTransaction(tx -> tx.send("orders", order));
   }
 }
