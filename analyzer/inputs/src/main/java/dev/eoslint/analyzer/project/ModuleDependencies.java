@@ -34,6 +34,11 @@ public record ModuleDependencies(List<Libraries> nearestFirst) {
     return nearestFirst.stream().anyMatch(libraries -> libraries.artifacts().contains(artifact));
   }
 
+  /** Returns whether a parent that {@linkplain Libraries#hidesParent stays unread} has versions. */
+  public boolean hidesParent() {
+    return nearestFirst.stream().anyMatch(Libraries::hidesParent);
+  }
+
   /** Returns whether the build files show every direct dependency. */
   public boolean complete() {
     return !nearestFirst.isEmpty() && nearestFirst.stream().allMatch(Libraries::complete);

@@ -34,7 +34,7 @@ public record TransactionalIdentity(
     BY_SHARED_ID,
     /** It depends on a version that the build does not show. */
     UNKNOWN,
-    /** The id holds the partition only if an untraced container has this factory or mode. */
+    /** The id holds the partition only with a factory, a mode or a version that was not found. */
     UNTRACED
   }
 

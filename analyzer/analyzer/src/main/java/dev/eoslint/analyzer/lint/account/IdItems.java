@@ -59,7 +59,7 @@ record IdItems(KafkaApplication application, MainFindings findings) {
       return Stream.of(
           Items.IDS.notChecked(
               site,
-              "The prefix is the same in every instance. That is safe only with an id for each partition, which depends on a container whose producer factory or mode was not traced.",
+              "The prefix is the same in every instance. That is safe only with an id for each partition, which depends on Spring Kafka's version and on the container's producer factory and mode. Not all of these were found.",
               Items.review("each container with this prefix has ids for each partition")));
     } else if (Provenance.differs(id.value())) {
       return Stream.of(new UniqueParts(id).item());

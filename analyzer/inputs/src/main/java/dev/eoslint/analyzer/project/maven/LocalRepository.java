@@ -65,6 +65,15 @@ public final class LocalRepository {
     }
   }
 
+  /** Returns whether the options of the build in {@code project} name another local repository. */
+  boolean isReplacedIn(Path project) {
+    return contents
+        .computeIfAbsent(project.resolve(".mvn/maven.config"), LocalRepository::read)
+        .text()
+        .filter(options -> options.contains("maven.repo.local"))
+        .isPresent();
+  }
+
   private Optional<Pom> pomAt(Path file) {
     Content content = contents.computeIfAbsent(file, LocalRepository::read);
     if (!content.readable()) {

@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.project.version.Libraries;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.Folders;
 import dev.eoslint.analyzer.source.SourceFile;
+import dev.eoslint.analyzer.source.path.FileNames;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -146,7 +147,26 @@ public final class MavenProjects {
       versions.keySet().removeAll(BOOT_OVERRIDES);
     }
     versions.putAll(inherited);
-    return new Libraries(stated.artifacts(), Map.copyOf(versions), stated.complete());
+    return new Libraries(
+        stated.artifacts(), Map.copyOf(versions), stated.complete(), hidesParent(project));
+  }
+
+  /**
+   * Returns whether the outer parent has a version range, or lies in the build's own repository.
+   */
+  private boolean hidesParent(EffectivePom project) {
+    return project
+        .externalParent()
+        .filter(
+            parent ->
+                Objects.requireNonNullElse(parent.getVersion(), "").contains(",")
+                    || namesOwnRepository(project.pom().folder()))
+        .isPresent();
+  }
+
+  private boolean namesOwnRepository(String folder) {
+    return repository.isReplacedIn(FileNames.resolve(sources.root(), folder))
+        || (!folder.isEmpty() && namesOwnRepository(Folders.parent(folder)));
   }
 
   /** Returns the versions from the local repository. A POM there that cannot be used is a gap. */

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceTree;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -43,6 +44,11 @@ public final class BuildSources {
       throw new BuildFileException("a path is more than " + MAX_DEPTH + " deep");
     }
     return path;
+  }
+
+  /** Returns the folder that all paths start from. */
+  public Path root() {
+    return tree.root();
   }
 
   /** Returns the files of a kind that do not belong to tests, sorted by path. */

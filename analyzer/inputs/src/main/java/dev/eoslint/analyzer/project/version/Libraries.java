@@ -18,12 +18,15 @@ import java.util.stream.Stream;
  * @param versions the versions that the build states for them and for {@link
  *     ManagedVersions#sources()}
  * @param complete whether no unseen parent, profile or plugin can declare further dependencies
+ * @param hidesParent whether Maven takes versions from a parent that no build on this machine would
+ *     make readable, such as one with a version range
  */
-public record Libraries(Set<String> artifacts, Map<String, String> versions, boolean complete) {
+public record Libraries(
+    Set<String> artifacts, Map<String, String> versions, boolean complete, boolean hidesParent) {
 
   /** Creates libraries to which something unseen may add. */
   public Libraries(Set<String> artifacts, Map<String, String> versions) {
-    this(artifacts, versions, false);
+    this(artifacts, versions, /* complete= */ false, /* hidesParent= */ false);
   }
 
   /**
@@ -51,7 +54,7 @@ public record Libraries(Set<String> artifacts, Map<String, String> versions, boo
 
   /** Returns these libraries with what is known of further dependencies. */
   public Libraries withComplete(boolean known) {
-    return new Libraries(artifacts, versions, known);
+    return new Libraries(artifacts, versions, known, hidesParent);
   }
 
   /** Returns the stated or implied version of {@code group:artifact}. */

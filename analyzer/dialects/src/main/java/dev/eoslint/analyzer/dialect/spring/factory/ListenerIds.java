@@ -20,8 +20,10 @@ import java.util.stream.Stream;
  *
  * @param version that of Spring Kafka, if the build shows it
  * @param elsewhere the modes that the code sets on containers that are not known
+ * @param hidden whether the version is unknown for good, so that none may be assumed
  */
-public record ListenerIds(Optional<KafkaVersion> version, ContainerModes elsewhere) {
+public record ListenerIds(
+    Optional<KafkaVersion> version, ContainerModes elsewhere, boolean hidden) {
 
   /** A container that begins transactions. */
   public record Listener(boolean batches, ContainerModes modes) {
@@ -42,7 +44,8 @@ public record ListenerIds(Optional<KafkaVersion> version, ContainerModes elsewhe
         version,
         version.filter(ListenerIds::hasIdsPerPartition).isPresent()
             ? ContainerModes.setElsewhere(module.project(), attributed)
-            : ContainerModes.DEFAULTS);
+            : ContainerModes.DEFAULTS,
+        version.isEmpty() && module.dependencies().hidesParent());
   }
 
   private static boolean hasIdsPerPartition(KafkaVersion version) {
@@ -51,7 +54,7 @@ public record ListenerIds(Optional<KafkaVersion> version, ContainerModes elsewhe
 
   /** Returns whether the ids of a listener may hold its partition. */
   public boolean mayBePerPartition(Listener listener) {
-    return possibleModes(listener).anyMatch(modes -> arePerPartition(listener, modes));
+    return hidden || possibleModes(listener).anyMatch(modes -> arePerPartition(listener, modes));
   }
 
   /** Returns whether they do, whichever containers get the modes that are set elsewhere. */
