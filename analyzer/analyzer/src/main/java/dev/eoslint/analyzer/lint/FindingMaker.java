@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Turns what a rule says into findings.
@@ -89,11 +90,26 @@ record FindingMaker(LintSettings settings, Predicate<Problem> isPromised) {
 
   private static Finding merged(Finding worst, Finding other) {
     List<RelatedSite> related = new ArrayList<>(worst.related());
-    other.related().stream().filter(place -> !related.contains(place)).forEach(related::add);
+    Stream.concat(other.related().stream(), otherCaller(worst, other).stream())
+        .filter(place -> !related.contains(place))
+        .forEach(related::add);
     return with(
         worst,
         related,
         worst.counterexample().isEmpty() ? other.counterexample() : worst.counterexample());
+  }
+
+  /**
+   * Returns the call that brings another problem to the same line of a helper. Without it, that
+   * problem would only show once the first is fixed.
+   */
+  private static Optional<RelatedSite> otherCaller(Finding worst, Finding other) {
+    return other.path().stream()
+        .reduce((outer, inner) -> inner)
+        .map(RelatedSite::site)
+        .filter(call -> !other.message().equals(worst.message()))
+        .filter(call -> worst.path().stream().noneMatch(step -> step.site().equals(call)))
+        .map(call -> new RelatedSite(call, "another call that has a problem here"));
   }
 
   /** Returns the first of some findings, with the places of the others. */

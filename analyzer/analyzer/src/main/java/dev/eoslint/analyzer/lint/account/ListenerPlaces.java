@@ -17,6 +17,7 @@ import dev.eoslint.analyzer.source.SourceTree;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -75,12 +76,13 @@ public final class ListenerPlaces {
     for (UncheckedPlace place : UncheckedPlace.of(unchecked)) {
       Site site = place.site();
       if (place.items().stream().allMatch(item -> item.check() == MainCheck.EFFECTS)) {
-        Map<Site, String> names = new TreeMap<>();
+        Map<Site, String> names = new LinkedHashMap<>();
         listeners.stream()
             .filter(
                 flow ->
                     getsTo(site, flow)
                         || transactions.getOrDefault(site, Set.of()).contains(flow.entry()))
+            .sorted(Comparator.comparing(flow -> !hasDoubtOf(place, flow)))
             .forEach(flow -> names.putIfAbsent(flow.entry(), flow.origin().name()));
         uses.put(
             site,
@@ -136,6 +138,14 @@ public final class ListenerPlaces {
                     .computeIfAbsent(call.site(), first -> new HashSet<>())
                     .addAll(call.transactions()));
     return begins;
+  }
+
+  /**
+   * Returns whether the place is open for a reason of this listener, which then heads its message.
+   */
+  private static boolean hasDoubtOf(UncheckedPlace place, Flow flow) {
+    return flow.grounds().gaps().stream()
+        .anyMatch(gap -> gap.site().equals(place.site()) && gap.reason().equals(place.reason()));
   }
 
   private static boolean getsTo(Site place, Flow flow) {
