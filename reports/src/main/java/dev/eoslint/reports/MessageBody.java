@@ -63,7 +63,8 @@ final class MessageBody {
             || group.rules().contains(MainCheckAccount.RULE)
             || group.members().stream().anyMatch(member -> member.site().equals(group.site()))
         ? ""
-        : note(
+        : labeled(
+            "note",
             "To accept a place, put '// eoslint:ignore[%s] <reason>' above it."
                 .formatted(group.first().rule()));
   }

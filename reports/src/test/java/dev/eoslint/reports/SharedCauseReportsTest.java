@@ -61,6 +61,7 @@ final class SharedCauseReportsTest {
                 if (isNew(<id>)) {
                   write();
                 }
+              note: To accept a place, put '// eoslint:ignore[a-rule] <reason>' above it.
 
             """);
   }
