@@ -21,7 +21,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Accepting a finding accepts only that one. CONTRIBUTING.md says how to run other seeds. */
+/**
+ * Accepting a finding accepts only that one. test-fixtures/README.md says how to run other seeds.
+ */
 final class AcceptanceSweepTest {
   /** These report what a client lacks, at one of its calls. */
   private static final Set<String> ONCE_PER_CLIENT =

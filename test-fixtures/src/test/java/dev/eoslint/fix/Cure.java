@@ -13,8 +13,8 @@ import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /**
- * An edit of a fixture that follows the advice of its finding, or only seems to. CONTRIBUTING.md
- * describes the format.
+ * An edit of a fixture that follows the advice of its finding, or only seems to.
+ * test-fixtures/README.md describes the format.
  *
  * @param advice words of the finding's advice
  * @param onPage whether they stand on the rule's page, as another cure than the one that the

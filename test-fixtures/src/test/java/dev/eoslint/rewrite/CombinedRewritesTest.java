@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The fixtures of the four checks and of the protocol rules keep their findings under several
- * refactorings at once. CONTRIBUTING.md says how to run other seeds.
+ * refactorings at once. test-fixtures/README.md says how to run other seeds.
  */
 final class CombinedRewritesTest {
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)

@@ -15,7 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Equivalent code gets the same findings and verdicts. CONTRIBUTING.md says how to run other seeds.
+ * Equivalent code gets the same findings and verdicts. test-fixtures/README.md says how to run
+ * other seeds.
  */
 final class RewriteTest {
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
