@@ -76,7 +76,7 @@ final class LedgerMutations {
                 "producer.abortTransaction();\n        if (attempt == 1) {\n          close();")),
         new Mutation(
             "make the transactional id constant",
-            "hardcoded-transactional-id",
+            "fixed-transactional-id-with-replicas",
             SETTINGS,
             "\"ledger-transfers\"",
             Edit.replace(SETTINGS, "\"ledger-transfers-\" + instance()", "\"ledger-transfers\"")),

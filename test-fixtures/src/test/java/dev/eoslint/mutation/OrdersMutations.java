@@ -73,7 +73,7 @@ final class OrdersMutations {
                 "\"order-audit-\" + UUID.randomUUID()")),
         new Mutation(
             "make the transactional id of the audit trail constant",
-            "hardcoded-transactional-id",
+            "fixed-transactional-id-with-replicas",
             AUDIT,
             "settings.put(",
             Edit.replace(

@@ -68,6 +68,7 @@ public final class Wiring {
   private Producer<String, String> producer(String transactionalId) {
     Map<String, Object> settings = new HashMap<>();
     settings.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, brokers);
+    // eoslint:ignore[not-checked] each host sets CLAIMS_INSTANCE to a name of its own
     settings.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, transactionalId);
     return new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
   }

@@ -38,6 +38,7 @@ public final class KafkaClients {
   public static KafkaProducer<String, String> producer(String kind, int worker) {
     Properties config = new Properties();
     config.setProperty(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, System.getenv(BROKERS));
+    // eoslint:ignore[not-checked] no two pods of the stateful set have the same ordinal
     config.setProperty(ProducerConfig.TRANSACTIONAL_ID_CONFIG, name(kind, worker));
     config.setProperty(ProducerConfig.BATCH_SIZE_CONFIG, "65536");
     return new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());

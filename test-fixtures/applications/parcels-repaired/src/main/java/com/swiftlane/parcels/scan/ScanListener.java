@@ -25,6 +25,7 @@ class ScanListener {
         this.kafka = kafka;
     }
 
+    // eoslint:ignore[not-checked] places(gedq): the insert skips a known pair; a new depot for the district only keeps a spare place
     @KafkaListener(
             id = "scans",
             topics = Topics.SCANS,

@@ -30,6 +30,7 @@ public final class Batches {
             BooleanSupplier running,
             Consumer<ConsumerRecords<String, String>> action) {
         while (running.getAsBoolean()) {
+            // eoslint:ignore[not-checked] places(1yzc): the work of each flow only sends records and offsets
             Optional.of(consumer.poll(WAIT)).filter(batch -> !batch.isEmpty()).ifPresent(action);
         }
     }
