@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -23,6 +24,7 @@ final class Hierarchy {
 
   private final Map<String, List<Candidate>> children = new HashMap<>();
   private final Map<String, List<Candidate>> descendants = new HashMap<>();
+  private final Map<SourceFile, Map<String, List<TypeSymbol>>> typesByName = new HashMap<>();
 
   Hierarchy(JavaProject project) {
     this.project = project;
@@ -46,8 +48,14 @@ final class Hierarchy {
   }
 
   private Stream<TypeSymbol> symbols(Candidate candidate) {
-    return project.typesIn(candidate.file()).stream()
-        .filter(symbol -> symbol.declaration().name().equals(candidate.name()));
+    return typesByName
+        .computeIfAbsent(
+            candidate.file(),
+            file ->
+                project.typesIn(file).stream()
+                    .collect(Collectors.groupingBy(symbol -> symbol.declaration().name())))
+        .getOrDefault(candidate.name(), List.of())
+        .stream();
   }
 
   private List<Candidate> findDescendants(String name) {

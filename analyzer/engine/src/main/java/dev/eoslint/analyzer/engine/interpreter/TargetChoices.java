@@ -11,7 +11,9 @@ import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -63,7 +65,7 @@ final class TargetChoices {
    *
    * @param depth the index in the call path of the step into it
    */
-  private record Running(Site call, int depth, Target target, List<Target> all) {
+  private record Running(Site call, int depth, Target target, Rivals all) {
 
     boolean isEnteredBy(Site site, Frame caller) {
       return call.equals(site) && caller.path().size() == depth;
@@ -73,23 +75,44 @@ final class TargetChoices {
       return frame.path().size() > depth && frame.path().get(depth).site().equals(call);
     }
 
-    TargetChoice choice(Stream<Target> sharing) {
+    TargetChoice choice(List<Target> sharing) {
       return switch (target.reason()) {
         case GUESS ->
             new TargetChoice.Guess(
                 call,
                 target.name(),
-                idsOf(all.stream()),
-                idsOf(Stream.concat(Stream.of(target), sharing)));
+                all.ids,
+                idsOf(Stream.concat(Stream.of(target), sharing.stream())));
         case RECORD -> new TargetChoice.ByRecord(call, target.name());
         case EACH -> TargetChoice.EACH;
         case ONLY -> TargetChoice.ONLY;
       };
     }
+  }
+
+  /** The targets of one call. What they have in common is worked out once for all of them. */
+  private static final class Rivals {
+    private final List<Target> targets;
+    private final Set<String> ids;
+    private final Map<Map.Entry<String, Integer>, Map<Optional<TypeSymbol>, List<Target>>> byOwner =
+        new HashMap<>();
+
+    Rivals(List<Target> targets) {
+      this.targets = targets;
+      this.ids = idsOf(targets.stream());
+    }
 
     /** Returns the targets that are objects with this very method. */
-    Stream<Target> sharing(MethodSymbol method) {
-      return all.stream().filter(each -> each.type().filter(it -> runs(it, method)).isPresent());
+    List<Target> sharing(MethodSymbol method) {
+      return byOwner
+          .computeIfAbsent(
+              Map.entry(method.declaration().name(), method.declaration().parameters().size()),
+              first ->
+                  targets.stream()
+                      .collect(
+                          Collectors.groupingBy(
+                              each -> each.type().flatMap(type -> ownerIn(type, method)))))
+          .getOrDefault(Optional.of(method.owner()), List.of());
     }
   }
 
@@ -105,6 +128,7 @@ final class TargetChoices {
    * return is no more certain than they are.
    */
   AbstractValue runEach(Site call, List<Target> targets, ExecutionContext at) {
+    Rivals rivals = new Rivals(targets);
     AbstractValue result =
         interpreter
             .dispatch()
@@ -112,13 +136,22 @@ final class TargetChoices {
                 targets,
                 (target, path) ->
                     during(
-                        new Running(call, at.frame().path().size(), target, targets),
+                        new Running(call, at.frame().path().size(), target, rivals),
                         () -> target.run().apply(path)),
                 at);
     return targets.stream().allMatch(target -> target.reason() == Reason.GUESS)
             && result.selection().beanName().isEmpty()
         ? result.selected(Selection.BY_UNKNOWN_KEY)
         : result;
+  }
+
+  /** Returns whether this code already runs as one guess among all of {@code types}. */
+  boolean isGuessingAmong(List<TypeSymbol> types) {
+    return running.stream()
+        .filter(each -> each.target().reason() == Reason.GUESS)
+        .anyMatch(
+            each ->
+                types.stream().map(TypeSymbol::qualifiedName).allMatch(each.all().ids::contains));
   }
 
   private AbstractValue during(Running target, Supplier<AbstractValue> code) {
@@ -147,7 +180,7 @@ final class TargetChoices {
                     .filter(each -> receiver.isPresent() && each.target().type().equals(receiver))
                     .filter(each -> each.isCallerOf(at.frame()))
                     .findFirst())
-        .map(each -> each.choice(each.sharing(method)))
+        .map(each -> each.choice(each.all().sharing(method)))
         .orElse(TargetChoice.ONLY);
   }
 
@@ -155,7 +188,7 @@ final class TargetChoices {
   Frame ofFunction(Site site, Frame caller) {
     return entered(site, caller)
         .filter(each -> each.target().reason() == Reason.GUESS)
-        .map(each -> new CallStep(site, each.target().name(), each.choice(Stream.empty())))
+        .map(each -> new CallStep(site, each.target().name(), each.choice(List.of())))
         .map(caller::via)
         .orElse(caller);
   }
@@ -167,18 +200,17 @@ final class TargetChoices {
         .min(Comparator.comparing(each -> each.target().reason()));
   }
 
-  /** Returns whether an object of {@code type} has {@code method} and does not override it. */
-  private static boolean runs(TypeSymbol type, MethodSymbol method) {
+  /** Returns the class whose version of {@code method} an object of {@code type} runs. */
+  private static Optional<TypeSymbol> ownerIn(TypeSymbol type, MethodSymbol method) {
     return type
         .methods(method.declaration().name(), method.declaration().parameters().size())
         .stream()
         .filter(each -> each.declaration().body().isPresent())
         .findFirst()
-        .filter(nearest -> nearest.owner().equals(method.owner()))
-        .isPresent();
+        .map(MethodSymbol::owner);
   }
 
   private static Set<String> idsOf(Stream<Target> targets) {
-    return targets.map(Target::id).collect(Collectors.toSet());
+    return targets.map(Target::id).collect(Collectors.toUnmodifiableSet());
   }
 }

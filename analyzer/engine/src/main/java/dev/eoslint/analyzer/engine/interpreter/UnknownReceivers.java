@@ -4,6 +4,8 @@ import dev.eoslint.analyzer.engine.dispatch.EvaluatedCall;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Selection;
 import dev.eoslint.analyzer.engine.interpreter.TargetChoices.Target;
+import dev.eoslint.analyzer.engine.spi.UnfollowedCall;
+import dev.eoslint.analyzer.engine.state.Escapes;
 import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
@@ -30,6 +32,9 @@ record UnknownReceivers(Interpreter interpreter) {
 
   /** So many implementations are cheap enough to run for a value that they may contribute. */
   private static final int FEW = 4;
+
+  /** With more implementations, a guess within a guess among the same ones exhausts the budget. */
+  private static final int MOST_GUESSED_AGAIN = 64;
 
   /** Makes a call on a value that is no object of the heap. */
   AbstractValue call(AbstractValue receiver, EvaluatedCall call, ExecutionContext at) {
@@ -87,6 +92,12 @@ record UnknownReceivers(Interpreter interpreter) {
               && objectOf(type, receiver, at) instanceof AbstractValue.Reference object
           ? interpreter.dispatch().call(object, call, at)
           : withoutBody(receiver, type, call, at);
+    } else if (running.size() > MOST_GUESSED_AGAIN
+        && interpreter.choices().isGuessingAmong(running)) {
+      interpreter.notFollowed(
+          UnfollowedCall.Reason.PAST_A_LIMIT, receiver.type(), Optional.of(receiver), call, at);
+      call.arguments().forEach(argument -> Escapes.escape(argument, at.state()));
+      return AbstractValue.derivedFrom(Sources.ofAll(call.arguments(), at.state()));
     }
     Candidates candidates = new Candidates(interpreter, receiver, running, call, at.state());
     List<Target> targets = new ArrayList<>();

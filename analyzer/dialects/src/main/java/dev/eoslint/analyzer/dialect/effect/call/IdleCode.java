@@ -14,6 +14,7 @@ import dev.eoslint.analyzer.symbols.TypeSymbol;
 import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -70,15 +71,23 @@ public record IdleCode(HarmlessLibraries libraries, Optional<Catalogue> queries)
 
   private Proof proof() {
     IdleLibraryCalls library = new IdleLibraryCalls(libraries, queries);
-    return new Proof(library, new PossibleTypes(library), new HashSet<>());
+    return new Proof(library, new PossibleTypes(library), new HashSet<>(), new HashSet<>());
   }
 
   private static Stream<MethodSymbol> methodsNamed(String name, TypeSymbol type) {
     return type.allMethods().filter(method -> method.declaration().name().equals(name));
   }
 
-  /** One walk through some code and all that it calls. */
-  private record Proof(IdleLibraryCalls library, PossibleTypes types, Set<MethodSymbol> seen) {
+  /**
+   * One walk through some code and all that it calls.
+   *
+   * @param dispatched the types and names whose implementations the walk has come to
+   */
+  private record Proof(
+      IdleLibraryCalls library,
+      PossibleTypes types,
+      Set<MethodSymbol> seen,
+      Set<Map.Entry<TypeSymbol, String>> dispatched) {
 
     boolean isIdle(MethodSymbol method) {
       if (!seen.add(method)) {
@@ -127,6 +136,7 @@ public record IdleCode(HarmlessLibraries libraries, Optional<Catalogue> queries)
                       && (exact
                           || method.declaration().isGenerated()
                           || own.runsOnly(method)
+                          || !dispatched.add(Map.entry(own, name))
                           || implementations(own, name).allMatch(this::isIdle)));
     }
 
