@@ -58,7 +58,7 @@ record Billing(Path root, boolean jpa) {
 
   private static final String OF_JPA =
       """
-      @Entity class Account { @Id String id; long credit; }
+      @Entity class Account { @Id String id; long credit; long getCredit() { return credit; } void setCredit(long left) { credit = left; } }
       @Entity class Invoice { @Id @GeneratedValue Long id; String text; Invoice(String text) { this.text = text; } }
       interface Accounts extends org.springframework.data.jpa.repository.JpaRepository<Account, String> {}
       interface Invoices extends org.springframework.data.jpa.repository.JpaRepository<Invoice, Long> {}

@@ -188,6 +188,40 @@ final class InboxAdviceTest {
   }
 
   @Test
+  void changeOfAnEntityCommitsWithItsOwnDatabaseInsideATransactionOfAnother() throws Exception {
+    String types =
+        Billing.TWO_DATABASES
+            + """
+            @Configuration @org.springframework.data.jpa.repository.config.EnableJpaRepositories(entityManagerFactoryRef = "books", transactionManagerRef = "booking")
+            class Ledger {
+              @Bean org.springframework.orm.jpa.JpaTransactionManager booking(@Qualifier("books") EntityManagerFactory books) { return null; }
+              @Bean LocalContainerEntityManagerFactoryBean books(@Qualifier("ledgerDb") DataSource db) { return null; }
+              @Bean @Primary org.springframework.jdbc.support.JdbcTransactionManager shop(DataSource db) { return null; }
+            }
+            @Component class Till {
+              @Autowired Accounts accounts; @Autowired Invoices invoices;
+              @Transactional public boolean charge(Order order) {
+                if (accounts.findById(order.customer()).orElseThrow().getCredit() < order.price()) { return false; }
+                Account account = accounts.findById(order.customer()).orElseThrow();
+                account.setCredit(account.getCredit() - order.price()); accounts.save(account); ADD
+                return true;
+              }
+            }
+            """;
+    Billing service = new Billing(root, true);
+    service
+        .listening("void bill(Order order) { till.charge(order); } @Autowired Till till;", types)
+        .writeInbox();
+
+    service.listening(
+        "void bill(Order order) { inbox.runOnce(order.eventId(), () -> { till.charge(order); }); }"
+            + " @Autowired Till till; @Autowired LedgerKafkaInbox inbox;",
+        types);
+
+    assertThat(service.failing()).isEmpty();
+  }
+
+  @Test
   void givesOnlyTheGoalUnderJta() throws IOException {
     Billing service =
         new Billing(root, true)

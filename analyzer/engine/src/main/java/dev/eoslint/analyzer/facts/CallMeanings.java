@@ -203,6 +203,28 @@ public final class CallMeanings {
     return databases.getOrDefault(place, "");
   }
 
+  /**
+   * Returns the same for a write. A setter calls no database, so its change goes where all calls on
+   * the entity's table go.
+   */
+  public String databaseOfWriteAt(Place place) {
+    Optional<String> table = writeAt(place).filter(Write::bySetter).map(Write::store);
+    if (table.isEmpty() || databases.isEmpty()) {
+      return databaseAt(place);
+    }
+    List<String> ofTable =
+        accesses()
+            .filter(
+                other ->
+                    checkAt(other).map(Check::store).equals(table)
+                        || writeAt(other).map(Write::store).equals(table))
+            .map(this::databaseAt)
+            .filter(database -> !database.isEmpty())
+            .distinct()
+            .toList();
+    return ofTable.size() == 1 ? ofTable.get(0) : "";
+  }
+
   /** Says that the framework holds the input's offset back until {@code send} has succeeded. */
   public void manages(Site send) {
     managed.add(send);

@@ -149,7 +149,7 @@ public final class Accesses {
                     .orElse(call.isPresent() ? "the database write" : "the change of the entity"),
             repetition,
             relational,
-            meanings.databaseAt(place),
+            meanings.databaseOfWriteAt(place),
             Outages.withOwn(Outages.of(client, relational, handled), call),
             call.filter(known -> returnsStatus(known, name)).isPresent(),
             check
