@@ -18,8 +18,8 @@ import org.w3c.dom.Node;
  * Writes the values of a release into the POM of the current folder and those of its modules. Each
  * POM gets its own copy, since Maven appends the module's name to an inherited URL.
  *
- * <p>{@code packaging/release} passes the values as lines of standard input, since Java would decode
- * arguments by the locale.
+ * <p>{@code packaging/release} passes the values as lines of standard input, since Java would
+ * decode arguments by the locale.
  */
 record StampPoms(String version, String url, String name, String email, String epochSeconds) {
 
