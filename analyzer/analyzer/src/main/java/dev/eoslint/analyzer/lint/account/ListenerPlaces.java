@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -83,7 +84,7 @@ public final class ListenerPlaces {
                 flow ->
                     getsTo(site, flow)
                         || transactions.getOrDefault(site, Set.of()).contains(flow.entry()))
-            .sorted(Comparator.comparing(flow -> !hasDoubtOf(place, flow)))
+            .sorted(byConcernWith(site))
             .forEach(flow -> names.putIfAbsent(flow.entry(), flow.origin().name()));
         uses.put(
             site,
@@ -142,11 +143,19 @@ public final class ListenerPlaces {
   }
 
   /**
-   * Returns whether the place is open for a reason of this listener, which then heads its message.
+   * Returns an order that begins with the listener whose doubt keeps the place open, since that one
+   * heads its message. A retry that goes another way comes first, as its item replaces the call's.
    */
-  private static boolean hasDoubtOf(UncheckedPlace place, Flow flow) {
-    return flow.grounds().gaps().stream()
-        .anyMatch(gap -> gap.site().equals(place.site()) && gap.doubt() != Grounds.Doubt.LOSS);
+  private static Comparator<Flow> byConcernWith(Site place) {
+    return havingGap(place, gap -> gap.kind() == Grounds.GapKind.DIVERGENT_RETRY)
+        .thenComparing(havingGap(place, gap -> gap.doubt() != Grounds.Doubt.LOSS));
+  }
+
+  /** Returns an order that begins with the listeners that have such a gap at the place. */
+  private static Comparator<Flow> havingGap(Site place, Predicate<Grounds.Gap> such) {
+    return Comparator.comparing(
+        flow ->
+            flow.grounds().gaps().stream().filter(such).noneMatch(gap -> gap.site().equals(place)));
   }
 
   private static boolean getsTo(Site place, Flow flow) {
