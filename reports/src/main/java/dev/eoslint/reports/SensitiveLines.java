@@ -1,5 +1,6 @@
 package dev.eoslint.reports;
 
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.source.SecretNames;
 import java.util.BitSet;
 import java.util.HashSet;
@@ -63,7 +64,10 @@ final class SensitiveLines {
       if (!secret.get(index) && statesSecret(line, sources)) {
         secret.set(
             index, WITHOUT_CONTINUATION.matcher(line).find() ? index + 1 : endOfValue(index));
-        REFERENCE.matcher(line).results().forEach(it -> sources.add(lastName(it.group(1))));
+        REFERENCE
+            .matcher(line)
+            .results()
+            .forEach(it -> sources.add(Words.afterLastDot(it.group(1))));
       }
     }
   }
@@ -79,11 +83,8 @@ final class SensitiveLines {
             .matcher(own)
             .results()
             .map(it -> it.group(1))
-            .anyMatch(name -> SecretNames.isSecret(name) || sources.contains(lastName(name)));
-  }
-
-  private static String lastName(String key) {
-    return key.substring(key.lastIndexOf('.') + 1);
+            .anyMatch(
+                name -> SecretNames.isSecret(name) || sources.contains(Words.afterLastDot(name)));
   }
 
   /** A value goes on in lines that are indented more, after a backslash, and in a text block. */

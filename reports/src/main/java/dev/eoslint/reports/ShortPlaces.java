@@ -30,7 +30,7 @@ record ShortPlaces(Site home, List<Site> all) {
             && !JarPlaces.contains(site)
             && !areNamesakes(site, home)
             && all.stream().noneMatch(other -> areNamesakes(site, other));
-    return (byName ? Folders.name(site.file()) : site.file()) + ":" + site.startLine();
+    return byName ? site.briefly() : site.file() + ":" + site.startLine();
   }
 
   /** Returns {@code File.java:31, 35, Other.java:7} for places in their order. */

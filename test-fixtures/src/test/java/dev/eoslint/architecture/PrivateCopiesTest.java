@@ -33,6 +33,8 @@ final class PrivateCopiesTest {
   private static final String FIRST_LETTER =
       "to(?:Upper|Lower)Case\\([\\w.()]+\\.charAt\\(0\\)\\)"
           + "|substring\\(0, 1\\)\\s*\\.to(?:Upper|Lower)Case";
+  private static final String LAST_DOT =
+      "substring\\(\\s*[\\w.()]+\\.lastIndexOf\\('\\.'\\) \\+ 1\\)";
   private static final String LAST_SLASH = "lastIndexOf\\(['\"]/['\"]|\\(\"\\^?\\.\\*/\", \"\"\\)";
 
   private static final String PREFIX = "(?:get|set|is)";
@@ -44,7 +46,7 @@ final class PrivateCopiesTest {
 
   private static final List<Home> HOMES =
       List.of(
-          new Home("Words", LETTERS, CAMEL_CASE, DROPPED_SEPARATORS, FIRST_LETTER),
+          new Home("Words", LETTERS, CAMEL_CASE, DROPPED_SEPARATORS, FIRST_LETTER, LAST_DOT),
           new Home("Folders", LAST_SLASH),
           new Home("BeanProperties", ADDED_PREFIX, CUT_PREFIX, MATCHED_PREFIX));
 
@@ -76,6 +78,7 @@ final class PrivateCopiesTest {
           name.replace("-", "").replace("_", "") => Words
           Character.toUpperCase(name.charAt(0)) + name.substring(1) => Words
           name.substring(0, 1).toLowerCase(Locale.ROOT) => Words
+          type.substring(type.lastIndexOf('.') + 1) => Words
           path.substring(path.lastIndexOf('/') + 1) => Folders
           path.replaceFirst(".*/", "") => Folders
           "get" + Words.capitalized(name) => BeanProperties

@@ -1,5 +1,6 @@
 package dev.eoslint.rules.effect;
 
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.Cure;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.FixContext;
@@ -32,7 +33,7 @@ record NoSqlAdvice(EventKey key, Effect write) {
     }
     String text =
         "Store it under the %s id, and only create it if it is absent.".formatted(key.subject());
-    String method = write.call().substring(write.call().lastIndexOf('.') + 1);
+    String method = Words.afterLastDot(write.call());
     String goal = text + " " + key.choice(write);
     Optional<String> repository = call().flatMap(FixContext.Call::receiver);
     if (repository.isEmpty()

@@ -1,5 +1,6 @@
 package dev.eoslint.rules.identity;
 
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.CheckpointedJob;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Site;
@@ -71,7 +72,7 @@ final class JobPrefixes {
     List<String> programs =
         Stream.of(sink, other)
             .flatMap(each -> each.producer().programs().stream())
-            .map(name -> "'" + name.substring(name.lastIndexOf('.') + 1) + "'")
+            .map(name -> "'" + Words.afterLastDot(name) + "'")
             .distinct()
             .sorted()
             .limit(2)

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.analysis;
 import dev.eoslint.analyzer.coverage.Endpoint;
 import dev.eoslint.analyzer.coverage.Inventory;
 import dev.eoslint.analyzer.ir.JavaFile;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.library.Organizations;
 import dev.eoslint.analyzer.model.Client;
 import dev.eoslint.analyzer.model.CoverageGap;
@@ -97,9 +98,7 @@ final class LibraryConsumers {
   }
 
   private static boolean isOfLibrary(JavaFile.Import imported, SourceTree classPath) {
-    return classPath
-        .javaFilesNamed(imported.name().substring(imported.name().lastIndexOf('.') + 1))
-        .stream()
+    return classPath.javaFilesNamed(Words.afterLastDot(imported.name())).stream()
         .anyMatch(SourceFile::isInLibrary);
   }
 

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.analysis;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.eoslint.analyzer.knowledge.names.Folders;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.library.ClassPath;
 import dev.eoslint.analyzer.library.Jars;
 import dev.eoslint.analyzer.library.LibraryCache;
@@ -116,7 +117,7 @@ final class LibraryReading implements AutoCloseable {
         .sorted()
         .flatMap(
             type ->
-                visible.javaFilesNamed(type.substring(type.lastIndexOf('.') + 1)).stream()
+                visible.javaFilesNamed(Words.afterLastDot(type)).stream()
                     .filter(
                         file ->
                             file.packageInLibrary().equals(Optional.of(ClassPath.packageOf(type)))))

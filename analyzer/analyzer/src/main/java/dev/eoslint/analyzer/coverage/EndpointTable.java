@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.coverage;
 import dev.eoslint.analyzer.coverage.Endpoint.Broker;
 import dev.eoslint.analyzer.coverage.Endpoint.Role;
 import dev.eoslint.analyzer.knowledge.DataTable;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +32,7 @@ final class EndpointTable {
           member.equals(ANNOTATION)
               || member.equals(CONSTRUCTOR)
               || type.startsWith("org.apache.kafka.streams.");
-      return byType ? type.substring(type.lastIndexOf('.') + 1) : member;
+      return byType ? Words.afterLastDot(type) : member;
     }
   }
 

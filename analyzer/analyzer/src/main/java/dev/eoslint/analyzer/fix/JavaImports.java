@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.fix;
 
+import dev.eoslint.analyzer.knowledge.names.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -71,7 +72,7 @@ final class JavaImports {
   Patch withoutUnused(Patch patch) {
     List<TextEdit> removals = new ArrayList<>();
     for (Line line : lines) {
-      String name = line.name().substring(line.name().lastIndexOf('.') + 1);
+      String name = Words.afterLastDot(line.name());
       long removed = patch.edits().stream().mapToLong(it -> code.mentions(name, it.site())).sum();
       if (removed > 0
           && patch.edits().stream().noneMatch(edit -> edit.replacement().contains(name))

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.fix;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.Statement;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Change;
@@ -168,7 +169,7 @@ record JavaInsertion(
       return literal;
     }
     String owner = constant.get().substring(0, constant.get().lastIndexOf('.'));
-    String ownerName = owner.substring(owner.lastIndexOf('.') + 1);
+    String ownerName = Words.afterLastDot(owner);
     String field = constant.get().substring(owner.length() + 1);
     if (text.at(neighbor.key().site()).startsWith("org.apache.kafka.")) {
       return new Key(constant.get(), List.of());

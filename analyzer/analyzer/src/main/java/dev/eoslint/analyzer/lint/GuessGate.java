@@ -1,7 +1,5 @@
 package dev.eoslint.analyzer.lint;
 
-import dev.eoslint.analyzer.knowledge.names.Folders;
-import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TargetChoice;
 import dev.eoslint.analyzer.rule.Circumstance;
 import dev.eoslint.analyzer.rule.Problem;
@@ -69,7 +67,7 @@ final class GuessGate {
         return explained(
             problem,
             "The record's content selects %s at %s."
-                .formatted(selected.target(), placeOf(selected.call())));
+                .formatted(selected.target(), selected.call().briefly()));
       }
     }
     return problem;
@@ -79,7 +77,7 @@ final class GuessGate {
     return explained(
             problem,
             "This is only an info because the call at %s may never go to %s."
-                .formatted(placeOf(guess.call()), guess.target()))
+                .formatted(guess.call().briefly(), guess.target()))
         .withRelated(guess.call(), "its target could not be computed")
         .withSeverity(Severity.INFO)
         .withCircumstance(Circumstance.GUESSED_TARGET);
@@ -87,9 +85,5 @@ final class GuessGate {
 
   private static Problem explained(Problem problem, String sentence) {
     return problem.withWhy((problem.why() + " " + sentence).strip());
-  }
-
-  private static String placeOf(Site call) {
-    return Folders.name(call.file()) + ":" + call.startLine();
   }
 }

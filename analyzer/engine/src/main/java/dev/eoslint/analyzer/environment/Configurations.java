@@ -348,7 +348,7 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
    * {@code name}. Its parts can be nested.
    */
   Stream<ConfigDocument> settingDocuments(String name) {
-    String last = name.substring(name.lastIndexOf('.') + 1);
+    String last = Words.afterLastDot(name);
     List<String> words = Words.of(name);
     List<Pattern> inKey = Spellings.inNestedKey(words);
     return settingFiles()

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.facts;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.facts.CallMeanings.Place;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Site;
 import java.util.HashMap;
@@ -45,7 +46,7 @@ public final class LibraryCalls {
       Role role,
       Frame frame) {
     public String simpleType() {
-      return type.substring(type.lastIndexOf('.') + 1);
+      return Words.afterLastDot(type);
     }
 
     public String name() {

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.link;
 
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.Flow.PlugIn;
@@ -46,7 +47,7 @@ final class ConnectorTasks {
 
   /** Connect takes a class's simple name, with or without the suffix, as its alias. */
   private static boolean names(String written, String type) {
-    String simple = type.substring(type.lastIndexOf('.') + 1);
+    String simple = Words.afterLastDot(type);
     return type.equals(written.replace('$', '.'))
         || simple.equals(written)
         || simple.equals(written + "Connector");

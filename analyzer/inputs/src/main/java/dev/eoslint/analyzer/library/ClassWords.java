@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.library;
 
+import dev.eoslint.analyzer.knowledge.names.Words;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
@@ -41,8 +42,7 @@ public record ClassWords(
       try {
         ClassReader reader = new ClassReader(bytes);
         appendConstants(reader, bytes, words);
-        superTypesOf(reader)
-            .forEach(type -> inherited.add(type.substring(type.lastIndexOf('.') + 1)));
+        superTypesOf(reader).forEach(type -> inherited.add(Words.afterLastDot(type)));
         reader.accept(source, ClassReader.SKIP_CODE);
       } catch (IllegalArgumentException | IndexOutOfBoundsException malformed) {
         throw new IOException("No class file: " + entry.getKey(), malformed);

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.library;
 
+import dev.eoslint.analyzer.knowledge.names.Words;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -95,8 +96,7 @@ public record MessageSchema(Set<String> packages, Map<String, Set<String>> field
 
   /** Returns the outline of the class of a message. Its fields are spelled as in the schema. */
   public Optional<ClassOutline> outlineOf(String qualifiedName) {
-    return Optional.ofNullable(
-            fields.get(qualifiedName.substring(qualifiedName.lastIndexOf('.') + 1)))
+    return Optional.ofNullable(fields.get(Words.afterLastDot(qualifiedName)))
         .filter(any -> packages.contains(ClassPath.packageOf(qualifiedName)))
         .map(
             names ->

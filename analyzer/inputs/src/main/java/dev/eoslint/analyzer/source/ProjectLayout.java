@@ -127,7 +127,7 @@ final class ProjectLayout {
    */
   static boolean mayHoldSettings(String name) {
     String lower = name.toLowerCase(Locale.ROOT);
-    return !WITHOUT_SETTINGS.contains(lower.substring(lower.lastIndexOf('.') + 1))
+    return !WITHOUT_SETTINGS.contains(Words.afterLastDot(lower))
         && !lower.contains(".log.")
         && !lower.contains(".java.")
         && !lower.endsWith("~");

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.model;
 
+import dev.eoslint.analyzer.knowledge.names.Words;
 import java.util.List;
 import java.util.Optional;
 
@@ -140,7 +141,7 @@ public sealed interface ProducerState {
 
     /** Returns the name of the exception without its package. */
     public String simpleName() {
-      return exception.substring(exception.lastIndexOf('.') + 1);
+      return Words.afterLastDot(exception);
     }
   }
 }

@@ -104,6 +104,12 @@ public record Site(String file, int startLine, int startColumn, int endLine, int
     return ORDER.compare(this, other);
   }
 
+  /** Returns the name of the file and the line, such as {@code Billing.java:12}, for a sentence. */
+  @Internal
+  public String briefly() {
+    return Folders.name(file) + ":" + startLine;
+  }
+
   /** Returns {@code file:line:column}. */
   @Override
   public String toString() {

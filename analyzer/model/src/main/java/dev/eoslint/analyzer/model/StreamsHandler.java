@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.model;
 import dev.eoslint.analyzer.kafka.ClientRole;
 import dev.eoslint.analyzer.kafka.ConfigKeys;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -83,7 +84,7 @@ public record StreamsHandler(
   /** Returns the simple name of its class. */
   public String name() {
     String name = setting.value().display().strip();
-    return name.substring(name.lastIndexOf('.') + 1);
+    return Words.afterLastDot(name);
   }
 
   private record Reader(

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.model;
 
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -200,8 +201,7 @@ public sealed interface Value {
    * same if they are the same constant.
    */
   static Value unseenConstant(String type, String field, Site site) {
-    return new External(
-        type.substring(type.lastIndexOf('.') + 1) + "." + field, Optional.empty(), List.of(site));
+    return new External(Words.afterLastDot(type) + "." + field, Optional.empty(), List.of(site));
   }
 
   /** Returns whether {@code value} is a constant of a library that the sources do not show. */

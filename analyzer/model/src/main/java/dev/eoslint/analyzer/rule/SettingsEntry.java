@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.rule;
 
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
@@ -26,7 +27,8 @@ public final class SettingsEntry {
    * itself, since declaring the listener would also hide what is added to it later.
    */
   public static Optional<Remedy.Snippet> snippetOf(Effect effect) {
-    return methodOf(effect).map(method -> entry(effect, method, "repeats", lastName(method)));
+    return methodOf(effect)
+        .map(method -> entry(effect, method, "repeats", Words.afterLastDot(method)));
   }
 
   /** Returns the entry that declares the header of a request to be its idempotency key. */
@@ -45,9 +47,10 @@ public final class SettingsEntry {
   public static Optional<String> methodOf(Effect effect) {
     boolean undecided = effect.repetition() == Effect.Repetition.UNDECIDED;
     Optional<String> own =
-        effect.declarableType().map(type -> type + "." + lastName(effect.call()));
+        effect.declarableType().map(type -> type + "." + Words.afterLastDot(effect.call()));
     Optional<String> caller =
-        BusinessCalls.of(effect).map(call -> lastName(typeOf(call)) + "." + lastName(call));
+        BusinessCalls.of(effect)
+            .map(call -> Words.afterLastDot(typeOf(call)) + "." + Words.afterLastDot(call));
     return switch (effect.kind()) {
       case ENTITY -> caller.or(() -> own.filter(any -> undecided));
       case DOCUMENT -> caller.or(() -> own);
@@ -78,9 +81,5 @@ public final class SettingsEntry {
 
   private static String typeOf(String method) {
     return method.substring(0, method.lastIndexOf('.'));
-  }
-
-  private static String lastName(String dotted) {
-    return dotted.substring(dotted.lastIndexOf('.') + 1);
   }
 }

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.ir;
 
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.Site;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +21,6 @@ public record Annotation(Site site, String name, Map<String, Expression> members
 
   /** Returns the last part of the name. */
   public String simpleName() {
-    return name.substring(name.lastIndexOf('.') + 1);
+    return Words.afterLastDot(name);
   }
 }

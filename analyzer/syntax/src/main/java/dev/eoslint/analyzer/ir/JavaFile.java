@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.ir;
 
+import dev.eoslint.analyzer.knowledge.names.Words;
 import java.util.List;
 
 /**
@@ -30,7 +31,7 @@ public record JavaFile(
 
     /** Returns the last part of the name. */
     public String simpleName() {
-      return name.substring(name.lastIndexOf('.') + 1);
+      return Words.afterLastDot(name);
     }
 
     /** Returns whether the simple name {@code member} can mean a static member because of it. */

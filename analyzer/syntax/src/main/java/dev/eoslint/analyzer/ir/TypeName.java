@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.ir;
 
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.Site;
 import java.util.List;
 
@@ -32,7 +33,7 @@ public record TypeName(
 
   /** Returns the last part of the name. */
   public String simpleName() {
-    return name.substring(name.lastIndexOf('.') + 1);
+    return Words.afterLastDot(name);
   }
 
   /** Returns whether the type is inferred from an initialiser. */

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.ir.JavaFile;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.knowledge.names.Folders;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.source.Derivation;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.Notice;
@@ -203,7 +204,7 @@ public final class JavaProject {
         }
       }
     }
-    boolean couldBeMember = dot > 0 && startsUpperCase(lastPart(packageName));
+    boolean couldBeMember = dot > 0 && startsUpperCase(Words.afterLastDot(packageName));
     return couldBeMember
         ? type(new Reference(packageName, reference.path()))
             .flatMap(outer -> outer.memberType(simpleName))
@@ -339,10 +340,6 @@ public final class JavaProject {
   TypeSymbol local(JavaFile file, TypeSymbol outer, TypeDeclaration type) {
     return symbols.computeIfAbsent(
         type, declared -> new TypeSymbol(this, file, Optional.of(outer), declared));
-  }
-
-  private static String lastPart(String name) {
-    return name.substring(name.lastIndexOf('.') + 1);
   }
 
   private static boolean startsUpperCase(String name) {

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.symbols;
 
+import dev.eoslint.analyzer.knowledge.names.Words;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -114,7 +115,7 @@ public final class JavaType {
 
   /** Returns the last part of the name. */
   public String simpleName() {
-    return name.substring(name.lastIndexOf('.') + 1);
+    return Words.afterLastDot(name);
   }
 
   /** Returns the type of an element of this array or of the first type argument. */

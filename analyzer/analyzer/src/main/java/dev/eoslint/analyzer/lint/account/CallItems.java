@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.lint.account;
 
-import dev.eoslint.analyzer.knowledge.names.Folders;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.Effect.Repetition;
@@ -221,17 +220,12 @@ record CallItems(MainFindings findings, Objections objections) {
   /** Returns a sentence on a guard that is seen but not proven, with the place of that guard. */
   private static String doubtOf(IdempotencyEvidence guard, Effect effect) {
     Site place = guard.site();
-    String where = place.equals(effect.site()) ? "" : " (%s)".formatted(briefly(place));
+    String where = place.equals(effect.site()) ? "" : " (%s)".formatted(place.briefly());
     return guard.kind() == IdempotencyEvidence.Kind.KEY
         ? "'%s' has %s%s, which is not seen to be an idempotency key from the record."
             .formatted(effect.call(), guard.description(), where)
         : "'%s' has a guard that is not seen to stop every retry: %s%s."
             .formatted(effect.call(), guard.description(), where);
-  }
-
-  /** Returns the name of a place's file, and its line. */
-  static String briefly(Site place) {
-    return Folders.name(place.file()) + ":" + place.startLine();
   }
 
   /** Returns the place of an effect, or of the call that leads to it in a library. */

@@ -145,8 +145,7 @@ final class EffectItems {
             place ->
                 Items.EFFECTS.notApplicable(
                     own,
-                    "'%s' shares the outcome at %s."
-                        .formatted(effect.call(), CallItems.briefly(place))))
+                    "'%s' shares the outcome at %s.".formatted(effect.call(), place.briefly())))
         .stream();
   }
 

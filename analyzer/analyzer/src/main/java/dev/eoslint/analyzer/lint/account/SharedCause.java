@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.lint.account;
 
 import dev.eoslint.analyzer.analysis.ReadApplication;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.UnreadInput;
@@ -86,7 +87,7 @@ public record SharedCause(List<UnreadInput> uses) {
       return item.reworded(
           item.reason(), item.step(), new Remedy(item.remedy().snippet(), Optional.of(heading())));
     }
-    String name = first.name().substring(first.name().lastIndexOf('.') + 1);
+    String name = Words.afterLastDot(first.name());
     boolean ofListener =
         uses.stream()
             .anyMatch(

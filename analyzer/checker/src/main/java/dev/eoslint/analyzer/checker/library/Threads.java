@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.knowledge.library.LibraryTypes;
 import dev.eoslint.analyzer.knowledge.library.ThreadApi;
 import dev.eoslint.analyzer.knowledge.names.Guess;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -147,7 +148,7 @@ final class Threads {
 
   private static long millisOf(Val unit) {
     String name = unit instanceof Literal literal ? String.valueOf(literal.value()) : "";
-    return switch (name.substring(name.lastIndexOf('.') + 1)) {
+    return switch (Words.afterLastDot(name)) {
       case "MILLISECONDS" -> 1;
       case "SECONDS" -> 1_000;
       case "MINUTES" -> 60_000;

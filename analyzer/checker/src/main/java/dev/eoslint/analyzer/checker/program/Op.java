@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.checker.program;
 
 import dev.eoslint.analyzer.knowledge.library.Exceptions;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.Site;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -160,7 +161,7 @@ public sealed interface Op {
           callbacks,
           detaches,
           advice,
-          type.substring(type.lastIndexOf('.') + 1));
+          Words.afterLastDot(type));
     }
   }
 }

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaProject;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
@@ -126,7 +127,6 @@ public record Aspects(JavaProject project, IdleCode idleCode, Catalogue catalogu
   }
 
   private static boolean isAny(Callee callee, List<String> types) {
-    return callee.types().stream()
-        .anyMatch(type -> types.contains(type.substring(type.lastIndexOf('.') + 1)));
+    return callee.types().stream().anyMatch(type -> types.contains(Words.afterLastDot(type)));
   }
 }

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.connect;
 
 import dev.eoslint.analyzer.knowledge.names.Guess;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Site;
 import java.util.List;
@@ -39,7 +40,7 @@ record Connector(
 
   /** Returns the name of its class without the package. */
   String simpleType() {
-    return type.substring(type.lastIndexOf('.') + 1);
+    return Words.afterLastDot(type);
   }
 
   /** Connect takes a class's simple name, with or without the suffix, as its alias. */

@@ -21,6 +21,7 @@ import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.FailureDomain;
 import dev.eoslint.analyzer.model.Site;
@@ -150,18 +151,14 @@ final class CatalogueCalls implements LibrarySemantics {
     } else if (scalar != ScalarType.UNSTATED) {
       return Optional.of(scalar.isNumeric() ? "Number" : "String");
     }
-    return objects.typeOf(value).map(CatalogueCalls::lastName);
+    return objects.typeOf(value).map(Words::afterLastDot);
   }
 
   /** Of the constant of a library, only the name is known. */
   private static Optional<String> spelling(Value value) {
     return value instanceof Value.External constant && Value.isUnseenConstant(value)
-        ? Optional.of(lastName(constant.name()))
+        ? Optional.of(Words.afterLastDot(constant.name()))
         : value.text();
-  }
-
-  private static String lastName(String dotted) {
-    return dotted.substring(dotted.lastIndexOf('.') + 1);
   }
 
   /** MongoDB has an overload of each method that takes a session first, and does the same. */

@@ -18,6 +18,7 @@ import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.Effect.Basis;
 import java.util.List;
 import java.util.Optional;
@@ -144,7 +145,7 @@ record StoreWrites(Invocation call, Draft draft) {
         && (call.typeName().endsWith("AsyncClient")
             || call.method().endsWith("Async")
             || call.frame().handled().stream()
-                .map(name -> name.substring(name.lastIndexOf('.') + 1))
+                .map(Words::afterLastDot)
                 .anyMatch(List.of(exceptions.split(" "))::contains));
   }
 

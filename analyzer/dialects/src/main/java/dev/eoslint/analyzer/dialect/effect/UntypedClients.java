@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.Map;
 import java.util.Optional;
@@ -95,7 +96,7 @@ final class UntypedClients {
    */
   private static Optional<String> byTypeName(Invocation call, Catalogue catalogue) {
     return PARENTS.stream()
-        .filter(parent -> call.typeName().endsWith(parent.substring(parent.lastIndexOf('.') + 1)))
+        .filter(parent -> call.typeName().endsWith(Words.afterLastDot(parent)))
         .filter(parent -> hasRow(parent, call, catalogue))
         .findFirst();
   }

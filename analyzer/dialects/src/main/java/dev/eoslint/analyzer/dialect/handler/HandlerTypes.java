@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.ir.TypeName;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -73,7 +74,7 @@ final class HandlerTypes {
     return MESSAGE_HANDLERS.stream().anyMatch(type::endsWith)
         && organization(type).equals(organization(userPackage))
         && !Guess.OTHER_TRANSPORT.matches(type)
-        && !assists(type.substring(type.lastIndexOf('.') + 1));
+        && !assists(Words.afterLastDot(type));
   }
 
   private static List<String> organization(String qualifiedName) {

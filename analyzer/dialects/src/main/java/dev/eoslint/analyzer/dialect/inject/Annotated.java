@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.inject;
 
 import dev.eoslint.analyzer.ir.Annotation;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.symbols.JavaProject;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -50,7 +51,7 @@ public final class Annotated {
    * hold a trigger word and its simple name.
    */
   public static List<TypeSymbol> typesMentioning(String qualifiedName, JavaProject project) {
-    String simpleName = qualifiedName.substring(qualifiedName.lastIndexOf('.') + 1);
+    String simpleName = Words.afterLastDot(qualifiedName);
     return project.matteringContaining(List.of(simpleName)).stream()
         .flatMap(file -> project.typesIn(file).stream())
         .toList();

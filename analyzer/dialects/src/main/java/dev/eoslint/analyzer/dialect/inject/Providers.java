@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.ir.TypeName;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +54,7 @@ public final class Providers implements LibrarySemantics {
 
   @Override
   public boolean concerns(String type, String method) {
-    return NAMES.contains(type.substring(type.lastIndexOf('.') + 1));
+    return NAMES.contains(Words.afterLastDot(type));
   }
 
   @Override

@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.facts.ConfigView;
 import dev.eoslint.analyzer.facts.StreamsFacts;
 import dev.eoslint.analyzer.knowledge.DataTable;
 import dev.eoslint.analyzer.knowledge.library.ReportingMethods;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.DroppingHandler;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.symbols.JavaProject;
@@ -84,7 +85,7 @@ final class ExceptionHandlers {
 
   /** Returns whether the constants of {@code typeName} are what handlers answer. */
   static boolean isAnswer(String typeName) {
-    String simple = typeName.substring(typeName.lastIndexOf('.') + 1);
+    String simple = Words.afterLastDot(typeName);
     return ANSWERS.contains(simple) && typeName.startsWith(PACKAGE);
   }
 

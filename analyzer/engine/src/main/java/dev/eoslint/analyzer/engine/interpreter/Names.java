@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.state.Sequences;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.JavaFile;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -182,7 +183,7 @@ record Names(Interpreter interpreter) {
    * as UUID, after a package.
    */
   private static boolean isType(JavaType type, String written) {
-    String last = written.substring(written.lastIndexOf('.') + 1);
+    String last = Words.afterLastDot(written);
     boolean looksConstant =
         last.length() > 1
             && last.equals(last.toUpperCase(Locale.ROOT))

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.ConfigMap;
 import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.List;
@@ -71,13 +72,13 @@ record EnvironmentSemantics(EnvironmentModel environment) implements LibrarySema
   private Optional<AbstractValue> staticCall(Invocation invocation) {
     String type = invocation.typeName();
     if (isRandomObject(type, invocation)) {
-      return random(invocation, "new " + simpleName(type));
+      return random(invocation, "new " + Words.afterLastDot(type));
     } else if (RANDOM.getOrDefault(type, Set.of()).contains(invocation.method())) {
       return random(
           invocation,
           invocation.method().equals("<init>")
-              ? "new " + simpleName(type)
-              : simpleName(type) + "." + invocation.method() + "()");
+              ? "new " + Words.afterLastDot(type)
+              : Words.afterLastDot(type) + "." + invocation.method() + "()");
     } else if (invocation.calls("java.net.InetAddress", "getLocalHost")) {
       return Optional.of(
           AbstractValue.of(new Value.PerInstance("host name", List.of(invocation.site()))));
@@ -166,9 +167,5 @@ record EnvironmentSemantics(EnvironmentModel environment) implements LibrarySema
         AbstractValue.of(
             new Value.Random(
                 evidence, List.of(invocation.site()), COARSE.contains(invocation.typeName()))));
-  }
-
-  private static String simpleName(String type) {
-    return type.substring(type.lastIndexOf('.') + 1);
   }
 }

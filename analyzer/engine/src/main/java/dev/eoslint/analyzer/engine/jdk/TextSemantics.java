@@ -93,7 +93,7 @@ final class TextSemantics implements LibrarySemantics {
       case "getName" -> mapped(text, name -> name.replaceAll("(\\b[A-Z]\\w*)\\.", "$1\\$"));
       case "booleanValue" -> Optional.of(text);
       case "intValue" -> Optional.of(Scalars.ofType(text, "int"));
-      case "getSimpleName" -> mapped(text, name -> name.substring(name.lastIndexOf('.') + 1));
+      case "getSimpleName" -> mapped(text, Words::afterLastDot);
       case "getPackageName" -> mapped(text, name -> name.replaceFirst("\\.?\\b[A-Z].*", ""));
       case "longValue" -> Optional.of(Scalars.ofType(text, "long"));
       case "concat" ->

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.ConfigurationFiles;
 import dev.eoslint.analyzer.config.placeholder.Placeholders;
 import dev.eoslint.analyzer.kafka.BrokerKey;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.Broker;
 import dev.eoslint.analyzer.model.BrokerCluster;
 import dev.eoslint.analyzer.model.BrokerCount;
@@ -121,9 +122,7 @@ final class ChartValues {
         key,
         Placeholders.parse(entry.value(), entry.site()),
         entry.site(),
-        written.startsWith(CHART + ".overrideConfiguration")
-            ? key
-            : written.substring(written.lastIndexOf('.') + 1),
+        written.startsWith(CHART + ".overrideConfiguration") ? key : Words.afterLastDot(written),
         false);
   }
 }

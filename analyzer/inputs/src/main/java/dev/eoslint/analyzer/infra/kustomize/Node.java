@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.infra.kustomize;
 import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.FlatKeys;
 import dev.eoslint.analyzer.config.ValueStyle;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -134,7 +135,7 @@ final class Node {
 
   /** Kustomize puts the patch's items first, which decides what a {@code $(NAME)} can refer to. */
   private void mergeList(String key, List<Node> patches) {
-    String mergeKey = MERGE_KEYS.get(key.substring(key.lastIndexOf('.') + 1));
+    String mergeKey = MERGE_KEYS.get(Words.afterLastDot(key));
     if (mergeKey == null) {
       lists.put(key, new ArrayList<>(patches));
       return;

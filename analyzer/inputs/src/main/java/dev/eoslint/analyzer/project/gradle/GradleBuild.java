@@ -116,7 +116,7 @@ final class GradleBuild {
     }
     String accessor = normalized(path);
     Optional<GradleProject> computed =
-        Optional.ofNullable(byName.get(accessor.substring(accessor.lastIndexOf('.') + 1)))
+        Optional.ofNullable(byName.get(Words.afterLastDot(accessor)))
             .filter(found -> found.size() == 1)
             .map(found -> found.get(0));
     return Optional.ofNullable(included.get(path))

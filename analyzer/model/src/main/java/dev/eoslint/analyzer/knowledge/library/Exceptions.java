@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.knowledge.library;
 
+import dev.eoslint.analyzer.knowledge.names.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -56,8 +57,7 @@ public final class Exceptions {
 
   /** Returns the name under which a program knows a class. */
   public static String nameOf(String qualifiedName) {
-    return RENAMED.getOrDefault(
-        qualifiedName, qualifiedName.substring(qualifiedName.lastIndexOf('.') + 1));
+    return RENAMED.getOrDefault(qualifiedName, Words.afterLastDot(qualifiedName));
   }
 
   /** Returns a class and its super classes. One that is not listed is taken to be unchecked. */

@@ -18,7 +18,7 @@ public final class FinderName {
    * another name.
    */
   public static List<String> criteriaOf(String method) {
-    Matcher name = CONDITION.matcher(method.substring(method.lastIndexOf('.') + 1));
+    Matcher name = CONDITION.matcher(Words.afterLastDot(method));
     return name.find() && name.group(1) != null ? List.of(AND.split(name.group(1), -1)) : List.of();
   }
 

@@ -114,6 +114,11 @@ public final class Words {
     return LATER_CAPITAL.matcher(name).replaceAll("_").toLowerCase(Locale.ROOT);
   }
 
+  /** Returns {@code List} for {@code java.util.List}, and a name without a dot unchanged. */
+  public static String afterLastDot(String name) {
+    return name.substring(name.lastIndexOf('.') + 1);
+  }
+
   /** Returns {@code text} with its first letter in upper case. */
   public static String capitalized(String text) {
     return text.isEmpty() ? text : Character.toUpperCase(text.charAt(0)) + text.substring(1);

@@ -36,6 +36,12 @@ final class WordsTest {
     assertThat(Words.withoutSeparators(name)).isEqualTo(withoutSeparators);
   }
 
+  @ParameterizedTest
+  @CsvSource({"java.util.List, List", "List, List", "'app.', ''"})
+  void lastPartOfADottedNameMayBeAllOrNothing(String name, String last) {
+    assertThat(Words.afterLastDot(name)).isEqualTo(last);
+  }
+
   @Test
   void dividingKeepsOtherSignsAndRunsOfCapitals() {
     assertThat(Words.dividedBy('-', "app.s3Urls[0].baseURL")).isEqualTo("app.s3-urls[0].base-url");

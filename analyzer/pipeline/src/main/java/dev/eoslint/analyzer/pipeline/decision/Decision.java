@@ -130,7 +130,7 @@ public final class Decision {
           (handler
                   ? "The last catch block of this try, at %s, has the same problem."
                   : "The same records already wait in memory at %s.")
-              .formatted(LossTexts.placeOf(into.orElseThrow())));
+              .formatted(into.orElseThrow().briefly()));
     }
   }
 

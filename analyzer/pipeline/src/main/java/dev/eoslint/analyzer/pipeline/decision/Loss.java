@@ -38,7 +38,7 @@ record Loss(Violation violation, Programs.Role role, String assumption, boolean 
             .map(
                 doubt ->
                     "This assumes that the code at %s does not prevent it."
-                        .formatted(LossTexts.placeOf(doubt)))
+                        .formatted(doubt.briefly()))
             .orElse(""),
         suspect
                 .filter(candidate -> candidate.exemption().isEmpty() && !candidate.isRemote())

@@ -2,7 +2,6 @@ package dev.eoslint.analyzer.pipeline.decision;
 
 import dev.eoslint.analyzer.checker.Violation;
 import dev.eoslint.analyzer.checker.program.Step;
-import dev.eoslint.analyzer.knowledge.names.Folders;
 import dev.eoslint.analyzer.model.Claim;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.pipeline.program.FlowCode;
@@ -18,10 +17,6 @@ import java.util.stream.Stream;
  * so they can name lines.
  */
 record LossTexts(FlowCode code) {
-
-  static String placeOf(Site site) {
-    return Folders.name(site.file()) + ":" + site.startLine();
-  }
 
   /** Returns what goes wrong, to which call, and under which assumption. */
   String ofReported(Loss loss) {
@@ -57,7 +52,7 @@ record LossTexts(FlowCode code) {
     Step step = loss.step();
     return step.action() instanceof Step.Marker || step.site().equals(loss.site())
         ? ""
-        : "This affects %s at %s.".formatted(step.name(), placeOf(step.site()));
+        : "This affects %s at %s.".formatted(step.name(), step.site().briefly());
   }
 
   /** The sentences of a verdict leave out the retries that come before a record is skipped. */

@@ -109,7 +109,7 @@ record Refutations(FlowCode code, Search search) {
       return earlier.get().equals(candidate.site())
           ? "eoslint has not confirmed the loss for every call that this affects."
           : "eoslint could not confirm this loss separately, because the code at %s can already lose the same record."
-              .formatted(LossTexts.placeOf(earlier.get()));
+              .formatted(earlier.get().briefly());
     }
     if (isNeverConfirmed(candidate)) {
       return "The returned future is ignored, and there is no callback.";

@@ -45,13 +45,13 @@ record SharedCauses(FlowCode code, Search search, FactCollector facts) {
   static Reason followsFrom(Loss cause) {
     return new Reason(
         Outcome.SAME_CAUSE,
-        "A loss here goes back to the problem at %s.".formatted(LossTexts.placeOf(cause.site())));
+        "A loss here goes back to the problem at %s.".formatted(cause.site().briefly()));
   }
 
   private static Reason unconfirmed(Site send) {
     return new Reason(
         Outcome.SAME_CAUSE,
-        "The result of the send at %s is not checked in time.".formatted(LossTexts.placeOf(send)));
+        "The result of the send at %s is not checked in time.".formatted(send.briefly()));
   }
 
   /** A mark in the work's own transaction only commits alone if a handler swallows the failure. */
@@ -142,7 +142,7 @@ record SharedCauses(FlowCode code, Search search, FactCollector facts) {
                                   other.step().equals(violation.step())
                                       && other.cause() == Cause.UNCONFIRMED_SEND),
                   "The send at %s can fail unnoticed. When you fix that, also let its exception reach the caller."
-                      .formatted(LossTexts.placeOf(violation.step().site())))
+                      .formatted(violation.step().site().briefly()))
               .or(() -> violation.isOfSend() ? besideTransaction(violation) : Optional.empty());
       case OFFSET_LEFT_OUT ->
           sameCause(

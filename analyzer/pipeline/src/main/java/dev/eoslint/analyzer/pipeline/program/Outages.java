@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.knowledge.library.ClientFailures;
 import dev.eoslint.analyzer.knowledge.library.Exceptions;
 import dev.eoslint.analyzer.knowledge.names.Guess;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -44,7 +45,7 @@ public final class Outages {
             handled.stream()
                 .filter(
                     name -> {
-                      String simple = name.substring(name.lastIndexOf('.') + 1);
+                      String simple = Words.afterLastDot(name);
                       return Failures.canThrow(client, List.of(), name)
                           && !Failures.isOfSend(simple);
                     })

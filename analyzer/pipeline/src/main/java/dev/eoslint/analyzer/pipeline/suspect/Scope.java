@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.TypeName;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
@@ -133,7 +134,7 @@ record Scope(
   }
 
   private Optional<Operand> className(String written) {
-    String last = written.substring(written.lastIndexOf('.') + 1);
+    String last = Words.afterLastDot(written);
     return Character.isUpperCase(last.charAt(0)) && !last.equals(last.toUpperCase(Locale.ROOT))
         ? Optional.of(Operand.of(Operand.Trait.CLASS).typed(type.resolveName(written)))
         : Optional.empty();

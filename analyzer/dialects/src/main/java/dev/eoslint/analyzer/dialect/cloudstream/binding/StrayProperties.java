@@ -60,7 +60,7 @@ public record StrayProperties(Set<String> inUse) {
 
   /** Returns the properties, with their whole keys, that look like this option of the binding. */
   public Stream<SpringProperty> like(String option, BindingView view) {
-    String letters = Words.withoutSeparators(option.substring(option.lastIndexOf('.') + 1));
+    String letters = Words.withoutSeparators(Words.afterLastDot(option));
     return candidates(view, false).stream()
         .filter(property -> endings(property).limit(1).anyMatch(letters::equals))
         .map(property -> property.withKey(Binders.ROOT + "." + property.key()));

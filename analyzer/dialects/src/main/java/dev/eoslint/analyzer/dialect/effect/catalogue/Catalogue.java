@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.effect.catalogue;
 
 import dev.eoslint.analyzer.knowledge.DataTable;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -104,7 +105,7 @@ public record Catalogue(
   private String keyOf(String qualifiedName) {
     return rules.containsKey(qualifiedName) || declared.isEmpty()
         ? qualifiedName
-        : qualifiedName.substring(qualifiedName.lastIndexOf('.') + 1);
+        : Words.afterLastDot(qualifiedName);
   }
 
   /** Returns what the methods of the type called {@code qualifiedName} say or do. */

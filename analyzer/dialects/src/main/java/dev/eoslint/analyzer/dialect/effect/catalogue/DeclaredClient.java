@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.effect.catalogue;
 
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.Internal;
 import java.util.ArrayList;
@@ -74,8 +75,7 @@ public record DeclaredClient(
   /** A simple name stands for each type of that name. */
   @Internal
   public boolean describes(String qualifiedName) {
-    return qualifiedName.equals(type)
-        || qualifiedName.substring(qualifiedName.lastIndexOf('.') + 1).equals(type);
+    return qualifiedName.equals(type) || Words.afterLastDot(qualifiedName).equals(type);
   }
 
   @Internal

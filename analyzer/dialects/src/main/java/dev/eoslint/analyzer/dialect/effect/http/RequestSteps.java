@@ -16,6 +16,7 @@ import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.Effect.Basis;
 import dev.eoslint.analyzer.model.EffectKind;
 import java.util.List;
@@ -297,7 +298,7 @@ public record RequestSteps(
             ? invocation.method()
             : invocation.arguments().stream()
                 .flatMap(argument -> objects.typeOf(argument).stream())
-                .map(RequestSteps::simpleName)
+                .map(Words::afterLastDot)
                 .findFirst()
                 .orElse("");
     WriteDescription write = OperationName.of(name).describe(invocation);
@@ -305,9 +306,5 @@ public record RequestSteps(
     outcome.report(
         EffectKind.REMOTE_CALL,
         interceptors.considered(draft.protecting(write, invocation), draft.family(), invocation));
-  }
-
-  private static String simpleName(String type) {
-    return type.substring(type.lastIndexOf('.') + 1);
   }
 }

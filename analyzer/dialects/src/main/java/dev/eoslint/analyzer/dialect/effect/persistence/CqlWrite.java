@@ -15,6 +15,7 @@ import dev.eoslint.analyzer.engine.state.ConfigMap;
 import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.HeapObject.Sequence.Shape;
 import dev.eoslint.analyzer.knowledge.names.Guess;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.Value;
@@ -184,7 +185,7 @@ record CqlWrite(SqlWrite sql, Invocation call) {
 
   private String table() {
     String table = sql.statement().table().orElse("");
-    return table.substring(table.lastIndexOf('.') + 1);
+    return Words.afterLastDot(table);
   }
 
   /** The driver also binds a {@code ?} by the name of its column. */

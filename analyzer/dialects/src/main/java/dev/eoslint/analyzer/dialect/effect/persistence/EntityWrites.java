@@ -31,6 +31,7 @@ import dev.eoslint.analyzer.facts.Rejection;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.Effect.Basis;
 import dev.eoslint.analyzer.model.EffectKind;
@@ -455,7 +456,7 @@ public final class EntityWrites implements ThirdPartySemantics {
     return repository.declared(invocation).stream()
         .flatMap(method -> method.owner().annotationTypes(method.declaration().annotations()))
         .filter(name -> name.startsWith("jakarta.data.") || name.startsWith("io.micronaut.data."))
-        .map(name -> name.substring(name.lastIndexOf('.') + 1))
+        .map(Words::afterLastDot)
         .filter(LIFECYCLE::contains)
         .map(name -> name.toLowerCase(Locale.ROOT))
         .findFirst()

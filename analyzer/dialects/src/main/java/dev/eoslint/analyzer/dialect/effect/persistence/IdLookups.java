@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.dialect.effect.guard.Store;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.knowledge.names.FinderName;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -69,6 +70,6 @@ record IdLookups(Store table, String field, Invocation save) {
   }
 
   private static String methodOf(Check check) {
-    return check.call().substring(check.call().lastIndexOf('.') + 1);
+    return Words.afterLastDot(check.call());
   }
 }

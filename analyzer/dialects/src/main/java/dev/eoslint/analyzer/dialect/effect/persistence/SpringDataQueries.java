@@ -22,6 +22,7 @@ import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.knowledge.library.LibraryTypes;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.Effect.Basis;
 import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -187,8 +188,7 @@ record SpringDataQueries(EffectReporter reporter) {
             .selecting(rows);
     method.ifPresent(finder -> SelectedRows.note(query, finder, invocation));
     Optional<String> column =
-        sql.flatMap(text -> text.shape().onlyColumn())
-            .map(name -> name.substring(name.lastIndexOf('.') + 1));
+        sql.flatMap(text -> text.shape().onlyColumn()).map(Words::afterLastDot);
     if (column.isPresent() && holdsPlainValues(typed)) {
       return Checks.resultOf(query.ofColumn(column.get(), query.kind()), typed, invocation);
     }

@@ -48,6 +48,7 @@ import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
 import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.Effect.Basis;
 import dev.eoslint.analyzer.model.Effect.Repetition;
 import dev.eoslint.analyzer.model.FailureDomain;
@@ -419,7 +420,7 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
 
   private String table() {
     String table = statement.table().orElse("");
-    return table.substring(table.lastIndexOf('.') + 1);
+    return Words.afterLastDot(table);
   }
 
   private InsertedKey key(Invocation call) {

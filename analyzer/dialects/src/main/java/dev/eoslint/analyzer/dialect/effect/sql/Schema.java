@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.effect.sql;
 
 import dev.eoslint.analyzer.dialect.spi.TextParser;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -281,6 +282,6 @@ public final class Schema {
   }
 
   private static String plain(String name) {
-    return name.substring(name.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
+    return Words.afterLastDot(name).toLowerCase(Locale.ROOT);
   }
 }

@@ -87,7 +87,7 @@ public final class StatementShape {
     for (int index = 1; index < head.size(); index++) {
       if (head.get(index).equals("=")) {
         String name = head.get(index - 1);
-        columns.add(name.substring(name.lastIndexOf('.') + 1));
+        columns.add(Words.afterLastDot(name));
       }
     }
     return columns;
@@ -103,7 +103,7 @@ public final class StatementShape {
   }
 
   private static List<String> unqualified(List<String> names) {
-    return names.stream().map(name -> name.substring(name.lastIndexOf('.') + 1)).toList();
+    return names.stream().map(Words::afterLastDot).toList();
   }
 
   /**

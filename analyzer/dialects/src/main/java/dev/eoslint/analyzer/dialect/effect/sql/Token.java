@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.effect.sql;
 
+import dev.eoslint.analyzer.knowledge.names.Words;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -85,7 +86,7 @@ record Token(Kind kind, String text, Optional<String> content, int position) {
 
   /** Returns the last part of a name as it is written. */
   String spelling() {
-    return text.substring(text.lastIndexOf('.') + 1);
+    return Words.afterLastDot(text);
   }
 
   /** Returns what stands before the last part of a name, in lower case; empty without. */
@@ -95,6 +96,6 @@ record Token(Kind kind, String text, Optional<String> content, int position) {
       return "";
     }
     String before = text.substring(0, dot).toLowerCase(Locale.ROOT);
-    return before.substring(before.lastIndexOf('.') + 1);
+    return Words.afterLastDot(before);
   }
 }

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.effect.sql;
 
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import java.util.List;
 import java.util.Set;
 
@@ -14,8 +15,7 @@ public final class UpsertBranch {
   private final List<String> result;
 
   UpsertBranch(List<String> qualified) {
-    List<String> words =
-        qualified.stream().map(name -> name.substring(name.lastIndexOf('.') + 1)).toList();
+    List<String> words = qualified.stream().map(Words::afterLastDot).toList();
     int update = Math.max(0, words.indexOf("update"));
     List<String> branch =
         words.stream().skip(update).takeWhile(word -> !ENDS.contains(word)).toList();

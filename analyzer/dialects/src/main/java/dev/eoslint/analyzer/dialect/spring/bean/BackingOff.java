@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.engine.domain.Scalars;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.library.ClassPath;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -116,7 +117,7 @@ final class BackingOff {
     List<Bean> earlier =
         others(wanted.get(), bean).filter(other -> comesFirst(other, bean)).toList();
     boolean component =
-        components.apply(simpleName(wanted.get())).stream()
+        components.apply(Words.afterLastDot(wanted.get())).stream()
             .anyMatch(type -> Site.libraryOf(type.file().path()).isEmpty());
     if (component
         || earlier.stream().anyMatch(other -> !other.isConditional())
@@ -224,14 +225,10 @@ final class BackingOff {
                     ? BeanConditions.classNames(annotation, type, "value", "name")
                     : BeanConditions.classNames(annotation, type, direction, direction + "Name"))
         .flatMap(Optional::stream)
-        .anyMatch(name -> simpleName(name).equals(other));
+        .anyMatch(name -> Words.afterLastDot(name).equals(other));
   }
 
   private static boolean isOfBoot(String wanted) {
-    return LibraryName.BOOT_KAFKA_BEAN.matches(simpleName(wanted));
-  }
-
-  private static String simpleName(String name) {
-    return name.substring(name.lastIndexOf('.') + 1);
+    return LibraryName.BOOT_KAFKA_BEAN.matches(Words.afterLastDot(wanted));
   }
 }

@@ -39,7 +39,7 @@ public record NeededProperties(ModuleContext module) {
   /** Returns whether code names a property, or binds a prefix of it and has a member for it. */
   private static boolean reads(String code, String key) {
     String name = Words.joined(ROOT + "." + key);
-    String member = Words.joined(key.substring(key.lastIndexOf('.') + 1));
+    String member = Words.joined(Words.afterLastDot(key));
     boolean binds = code.contains("ConfigurationProperties") && Words.joined(code).contains(member);
     return LibraryName.BOOT_PROPERTY_IN_CODE
         .partsOf(code)

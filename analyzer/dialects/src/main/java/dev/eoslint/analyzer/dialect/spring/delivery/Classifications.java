@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.engine.state.LibraryParts;
 import dev.eoslint.analyzer.facts.Handling;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
 import java.util.Map;
@@ -93,6 +94,6 @@ final class Classifications {
         .flatMap(classifier -> classifier.retried().entrySet().stream())
         .filter(entry -> !entry.getValue())
         .map(Map.Entry::getKey)
-        .anyMatch(name -> OUTAGES.contains(name.substring(name.lastIndexOf('.') + 1)));
+        .anyMatch(name -> OUTAGES.contains(Words.afterLastDot(name)));
   }
 }

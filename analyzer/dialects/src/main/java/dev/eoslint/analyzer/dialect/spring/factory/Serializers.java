@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.engine.spi.CallObserver;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.kafka.ClientRole;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Precondition.Answer;
 import dev.eoslint.analyzer.model.Setting;
@@ -123,7 +124,7 @@ public final class Serializers implements CallObserver {
 
   /** Returns the simple name without its ending; nothing for the bare interface. */
   private static Optional<String> formatOfClass(String name) {
-    String simple = name.substring(name.lastIndexOf('.') + 1).strip();
+    String simple = Words.afterLastDot(name).strip();
     for (String ending : List.of("Deserializer", "Serializer")) {
       if (simple.endsWith(ending)) {
         return Optional.of(simple.substring(0, simple.length() - ending.length()))
