@@ -33,9 +33,6 @@ record InboxSource(InboxClass inbox) {
    */
   String java(boolean namesBean) {
     List<String> parts = new ArrayList<>(List.of("#all", isJdbc() ? "#jdbc" : "#jpa"));
-    if (inbox.schema().byHibernate()) {
-      parts.add("#entity");
-    }
     StringBuilder source = new StringBuilder();
     boolean wanted = true;
     for (String line : template().lines().toList()) {
@@ -79,7 +76,6 @@ record InboxSource(InboxClass inbox) {
   }
 
   private Map<String, String> values(boolean namesBean) {
-    String schema = inbox.table().substring(0, Math.max(0, inbox.table().indexOf('.')));
     return Map.of(
         "package",
         inbox.packageName().isEmpty() ? "" : "package " + inbox.packageName() + ";\n\n",
@@ -93,11 +89,10 @@ record InboxSource(InboxClass inbox) {
         inbox.qualifier().map(bean -> "@Qualifier(\"%s\") ".formatted(escaped(bean))).orElse(""),
         "table",
         inbox.table(),
-        "tableAttributes",
-        "name = \"%s\"".formatted(tableName())
-            + (schema.isEmpty() ? "" : ", schema = \"%s\"".formatted(schema)),
-        "idColumn",
-        isMysql() ? " @Column(columnDefinition = \"%s\")".formatted(MYSQL_ID) : "");
+        "createTable",
+        createTable(false),
+        "createIndex",
+        "CREATE INDEX %1$s_stored_at ON %1$s (stored_at_millis)".formatted(tableName()));
   }
 
   private static String escaped(String text) {
@@ -109,28 +104,29 @@ record InboxSource(InboxClass inbox) {
         new ArrayList<>(
             List.of(
                 "java.lang.reflect.UndeclaredThrowableException",
+                "java.sql.Connection",
+                "java.sql.SQLException",
+                "java.sql.Savepoint",
                 "java.time.Duration",
-                "java.util.List",
+                "org.apache.kafka.clients.consumer.ConsumerRecord",
+                "org.springframework.beans.factory.SmartInitializingSingleton",
+                "org.springframework.dao.DataAccessException",
+                "org.springframework.dao.DuplicateKeyException",
+                "org.springframework.jdbc.BadSqlGrammarException",
+                "org.springframework.jdbc.core.JdbcTemplate",
+                "org.springframework.kafka.support.KafkaUtils",
                 "org.springframework.stereotype.Component",
-                "org.springframework.transaction.support.TransactionTemplate"));
+                "org.springframework.transaction.support.TransactionTemplate",
+                "org.springframework.util.Assert"));
     String jpa =
         inbox.client() == Client.JAVAX_PERSISTENCE ? "javax.persistence." : "jakarta.persistence.";
     imports.addAll(
         isJdbc()
             ? List.of(
                 "javax.sql.DataSource",
-                "org.springframework.jdbc.core.JdbcTemplate",
                 "org.springframework.jdbc.datasource.DataSourceTransactionManager")
             : List.of(
-                jpa + "EntityManager",
-                jpa + "EntityManagerFactory",
-                "org.springframework.orm.jpa.JpaTransactionManager",
-                "org.springframework.orm.jpa.SharedEntityManagerCreator"));
-    if (inbox.schema().byHibernate()) {
-      imports.addAll(
-          List.of(
-              "java.math.BigDecimal", jpa + "Column", jpa + "Entity", jpa + "Id", jpa + "Table"));
-    }
+                jpa + "EntityManagerFactory", "org.springframework.orm.jpa.JpaTransactionManager"));
     if (inbox.qualifier().isPresent()) {
       imports.add("org.springframework.beans.factory.annotation.Qualifier");
     }

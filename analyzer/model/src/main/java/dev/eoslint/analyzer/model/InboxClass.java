@@ -8,6 +8,7 @@ import java.util.Optional;
  * {@code add-inbox} writes it into the user's project.
  *
  * @param exists whether the project has it already
+ * @param makesId whether its calls take the record and a step, and not a finished id
  * @param folder where it goes, relative to the root of the run
  * @param table the name of its table, with the schema if the settings name one
  * @param qualifier the bean of its database, unless Spring injects that by type
@@ -16,6 +17,7 @@ import java.util.Optional;
 public record InboxClass(
     String name,
     boolean exists,
+    boolean makesId,
     ApplicationModule application,
     String folder,
     String packageName,

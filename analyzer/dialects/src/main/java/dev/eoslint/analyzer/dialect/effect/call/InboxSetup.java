@@ -63,6 +63,7 @@ record InboxSetup(
                 .map(type -> type.declaration().name())
                 .orElse(nameOf(prefix, taken ? "KafkaRecordInbox" : "KafkaInbox")),
             written.isPresent(),
+            written.map(type -> hasCalls(type, 3)).orElse(true),
             module.unit().main(),
             Folders.parent(home.file().path()),
             home.file().packageName(),
@@ -95,7 +96,12 @@ record InboxSetup(
 
   /** Returns whether the advised calls fit a class. The analysis judges what they do. */
   private static boolean isInbox(TypeSymbol type) {
-    return !type.methods("once", 2).isEmpty() && !type.methods("runOnce", 2).isEmpty();
+    return hasCalls(type, 3) || hasCalls(type, 2);
+  }
+
+  private static boolean hasCalls(TypeSymbol type, int parameters) {
+    return !type.methods("once", parameters).isEmpty()
+        && !type.methods("runOnce", parameters).isEmpty();
   }
 
   /** Returns whether something other than an inbox class has a table {@code kafka_inbox}. */
