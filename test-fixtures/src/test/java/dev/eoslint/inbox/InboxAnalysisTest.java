@@ -16,7 +16,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The analysis accepts an inbox class for what it does, and only where it covers the work. */
 final class InboxAnalysisTest {
-  private static final String ID = "\"Billing.bill:\" + order.eventId()";
   private static final String DECIDES =
       "String outcome = inbox.once(ID, () -> { if (LOW) { return \"declined\"; } DEBIT return \"paid\"; }); ";
   private static final String CHOOSES =
@@ -28,6 +27,7 @@ final class InboxAnalysisTest {
       enum Status { PAID, DECLINED }
       @Service class Till { FIELDS
         Status charge(Order order) { if (LOW) { return Status.DECLINED; } DEBIT return Status.PAID; }
+        void add(Order order) { ADD }
         boolean pay(Order order) { if (LOW) { return false; } DEBIT return true; }
         void demand(Order order) { if (LOW) { throw new Refusal(); } DEBIT }
       }
@@ -36,7 +36,7 @@ final class InboxAnalysisTest {
   @TempDir private Path root;
 
   static Stream<Arguments> safeListeners() {
-    return forBothClients(
+    return forEachForm(
         CHOOSES,
         "private void bill(Order order) { inbox.runOnce(ID, () -> { ADD }); SEND }",
         "void bill(Order order) { "
@@ -54,52 +54,54 @@ final class InboxAnalysisTest {
         "void bill(Order order) { try { inbox.runOnce(ID, () -> till.demand(order)); SEND } catch (Refusal low) { kafka.send(\"declined\", \"\"); } }",
         "void bill(Order order) { String outcome = inbox.once(ID, () -> { DEBIT return UUID.randomUUID().toString(); }); kafka.send(\"billed\", outcome); }",
         "void bill(Order order) { String outcome = inbox.once(ID, () -> { if (LOW) { return null; } DEBIT return \"paid\"; }); if (outcome != null) { SEND } }",
-        "void bill(Order order) { inbox.runOnce(ID, () -> { ADD }); inbox.runOnce(\"Billing.debit:\" + order.eventId(), () -> { DEBIT }); SEND }",
-        "void bill(Order order) { try { inbox.runOnce(ID, () -> till.demand(order)); SEND } catch (Refusal low) { inbox.runOnce(\"Billing.refuse:\" + order.eventId(), () -> { ADD }); kafka.send(\"declined\", \"\"); } }",
+        "void bill(Order order) { inbox.runOnce(ID, () -> { ADD }); inbox.runOnce(ID2, () -> { DEBIT }); SEND }",
+        "void bill(Order order) { try { inbox.runOnce(ID, () -> till.demand(order)); SEND } catch (Refusal low) { inbox.runOnce(ID2, () -> { ADD }); kafka.send(\"declined\", \"\"); } }",
         "void bill(Order order) { String outcome = inbox.once(ID, () -> { ADD return luck.nextDouble() > 0.1 ? \"paid\" : \"declined\"; }); if (outcome.equals(\"paid\")) { SEND } } Random luck = new Random(); ",
         "void bill(Order order) { String outcome = inbox.once(ID, () -> { try { rest.put(\"https://pay.example/\" + order.eventId(), order); ADD return \"paid\"; } catch (org.springframework.web.client.HttpClientErrorException refused) { return \"declined\"; } }); kafka.send(outcome.equals(\"paid\") ? \"paid\" : \"declined\", order.customer()); } @Autowired org.springframework.web.client.RestTemplate rest; ",
         "void bill(Order order) { String outcome = inbox.once(ID, () -> { try { rest.put(\"https://pay.example/\" + order.eventId(), order); ADD return \"paid\"; } catch (org.springframework.web.client.ResourceAccessException down) { return \"failed\"; } }); if (outcome.equals(\"paid\")) { SEND } else { kafka.send(\"billed\", \"failed\"); } } @Autowired org.springframework.web.client.RestTemplate rest; ",
-        "void bill(Order order, ConsumerRecord<?, ?> in) { String outcome = inbox.once(ID + \"@\" + in.partition() + \"-\" + in.offset(), () -> { if (jdbc.update(\"INSERT INTO seen (id) VALUES (?) ON CONFLICT DO NOTHING\", order.eventId()) == 0) { return \"known\"; } ADD return \"paid\"; }); if (outcome.equals(\"paid\")) { SEND } }",
+        "void bill(Order order) { String outcome = inbox.once(ID, () -> { if (jdbc.update(\"INSERT INTO seen (id) VALUES (?) ON CONFLICT DO NOTHING\", order.eventId()) == 0) { return \"known\"; } ADD return \"paid\"; }); if (outcome.equals(\"paid\")) { SEND } }",
         "void bill(Order order) throws IOException { inbox.runOnce(ID, () -> { ADD Files.readString(Path.of(\"rate\")); DEBIT }); SEND }",
         "void bill(Order order) { inbox.runOnce(ID, () -> { for (String item : order.items()) { ADD } }); SEND }",
-        "void bill(Order order, ConsumerRecord<?, ?> in) { inbox.runOnce(\"Billing.bill:\" + in.topic() + \"-\" + in.partition() + \"-\" + in.offset(), () -> { ADD }); SEND }",
-        "void bill(List<Order> orders) { for (Order order : orders) { "
+        "void bill(List<ConsumerRecord<?, Order>> orders) { for (ConsumerRecord<?, Order> record : orders) { Order order = record.value(); "
             + DECIDES
             + "if (outcome.equals(\"paid\")) { SEND } } }",
-        "void bill(List<Order> orders) { orders.forEach(order -> { inbox.runOnce(ID, () -> { ADD }); SEND }); }");
+        "void bill(List<ConsumerRecord<?, Order>> orders) { orders.forEach(record -> { Order order = record.value(); inbox.runOnce(ID, () -> { ADD }); SEND }); }");
   }
 
   static Stream<Arguments> harmfulListeners() {
-    return forBothClients(
+    return forEachForm(
         "void bill(Order order) { inbox.runOnce(ID, () -> { ADD SEND }); }",
         "void bill(Order order) { inbox.runOnce(ID, () -> { DEBIT }); ADD SEND }",
         "void bill(Order order) { String outcome = inbox.once(ID, () -> { try { rest.put(\"https://pay.example/\" + order.eventId(), order); ADD return \"paid\"; } catch (org.springframework.web.client.ResourceAccessException down) { return \"paid\"; } }); if (outcome.equals(\"paid\")) { SEND } } @Autowired org.springframework.web.client.RestTemplate rest; ",
         "void bill(Order order) { inbox.runOnce(ID, () -> { DEBIT }); inbox.runOnce(ID, () -> { ADD }); SEND }",
-        "void bill(Order order) { inbox.runOnce(UUID.randomUUID().toString(), () -> { ADD }); SEND }",
-        "void bill(Order order) { inbox.runOnce(\"Billing.bill\", () -> { ADD }); SEND }",
         "void bill(Order order) { if (LOW) { kafka.send(\"declined\", \"\"); return; } inbox.runOnce(ID, () -> { DEBIT }); SEND }",
         "void bill(Order order) { boolean[] paid = {false}; inbox.runOnce(ID, () -> { DEBIT paid[0] = true; }); if (paid[0]) { SEND } }",
         "void bill(Order order) { inbox.runOnce(ID, () -> { CompletableFuture.runAsync(() -> { ADD }); }); SEND }",
         "void bill(Order order) { inbox.runOnce(ID, () -> apart.add(order)); SEND }",
-        "void bill(List<Order> orders) { inbox.runOnce(orders.get(0).eventId(), () -> { for (Order order : orders) { ADD } }); }");
+        "void bill(List<ConsumerRecord<?, Order>> orders) { ConsumerRecord<?, Order> record = orders.get(0); { Order order = record.value(); inbox.runOnce(ID, () -> { for (ConsumerRecord<?, Order> each : orders) { till.add(each.value()); } }); } }");
   }
 
-  private static Stream<Arguments> forBothClients(String... listeners) {
+  private static Stream<Arguments> forEachForm(String... listeners) {
     return Stream.of(listeners)
         .flatMap(
-            listener -> Stream.of(Arguments.of(true, listener), Arguments.of(false, listener)));
+            listener ->
+                Stream.of(
+                    Arguments.of(Inbox.BY_RECORD, true, listener),
+                    Arguments.of(Inbox.BY_EVENT, false, listener),
+                    Arguments.of(Inbox.RELEASED, true, listener),
+                    Arguments.of(Inbox.RELEASED, false, listener)));
   }
 
   @ParameterizedTest
   @MethodSource("safeListeners")
-  void passesWorkThatTheInboxCovers(boolean jpa, String listener) throws Exception {
-    assertThat(withInbox(jpa, listener).failing()).isEmpty();
+  void passesWorkThatTheInboxCovers(Inbox inbox, boolean jpa, String listener) throws Exception {
+    assertThat(with(inbox, jpa, listener).failing()).isEmpty();
   }
 
   @ParameterizedTest
   @MethodSource("harmfulListeners")
-  void failsWorkThatItDoesNotCover(boolean jpa, String listener) throws Exception {
-    assertThat(withInbox(jpa, listener).failing()).isNotEmpty();
+  void failsWorkThatItDoesNotCover(Inbox inbox, boolean jpa, String listener) throws Exception {
+    assertThat(with(inbox, jpa, listener).failing()).isNotEmpty();
   }
 
   @ParameterizedTest
@@ -107,17 +109,42 @@ final class InboxAnalysisTest {
       delimiter = '|',
       textBlock =
           """
-          return known.get(0);                                                       | return "declined";
+          RELEASED | UUID.randomUUID().toString()
+          RELEASED | "Billing.bill"
+          BY_EVENT | UUID.randomUUID().toString(), "Billing.bill"
+          BY_EVENT | "order", "Billing.bill"
+          """)
+  void failsAnIdThatIsNotOfTheRecord(Inbox inbox, String id) throws Exception {
+    String listener = "void bill(Order order) { inbox.runOnce(" + id + ", () -> { ADD }); SEND }";
+
+    assertThat(with(inbox, false, listener).failing()).isNotEmpty();
+  }
+
+  @Test
+  void passesThePositionAsTheIdOfTheReleasedClass() throws Exception {
+    String listener =
+        "void bill(Order order) { inbox.runOnce(\"Billing.bill:\" + record.topic() + \"-\" + record.partition() + \"-\" + record.offset(), () -> { ADD }); SEND }";
+
+    assertThat(with(Inbox.RELEASED, false, listener).failing()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          return jdbc.queryForObject("SELECT outcome FROM kafka_inbox WHERE id = ?", String.class, id); | return "declined";
+          connection.rollback(before);                                               | before.hashCode();
           WHERE id = ?", outcome, id)                                                | WHERE id = ?", id, outcome)
           WHERE id = ?", outcome, id)                                                | WHERE id = ?", "paid", id)
           SET outcome = ? WHERE id = ?", outcome, id)                                | SET outcome = ? WHERE id = ?", outcome, "x" + id)
           SET outcome = ? WHERE id = ?                                               | SET note = ? WHERE id = ?
           transaction.execute(status -> recallOrRun(id, (Work<RuntimeException>) work)) | recallOrRun(id, (Work<RuntimeException>) work)
-          if (!known.isEmpty())                                                      | if (known.size() > 1)
-          throw (E) rolledBack.getCause();                                           | throw (E) rolledBack.getCause(); } catch (RuntimeException down) { return "declined";
+          catch (DuplicateKeyException known)                                        | catch (BadSqlGrammarException known)
+          throw (E) wrapped.getCause();                                              | throw (E) wrapped.getCause(); } catch (RuntimeException down) { return "declined";
           """)
   void failsAnInboxWithOnePartChanged(String right, String wrong) throws Exception {
-    Billing service = withInbox(false, CHOOSES);
+    Billing service = with(Inbox.BY_RECORD, false, CHOOSES);
     String inbox = service.read(Billing.INBOX);
     assertThat(inbox).containsOnlyOnce(right);
     service.write(Billing.INBOX, inbox.replace(right, wrong));
@@ -127,10 +154,9 @@ final class InboxAnalysisTest {
 
   @Test
   void passesItUnderOtherNames() throws Exception {
-    Billing service = withInbox(false, CHOOSES);
+    Billing service = with(Inbox.BY_RECORD, false, CHOOSES);
     for (String file :
-        List.of(
-            Billing.INBOX, "src/main/java/shop/Billing.java", Billing.RESOURCES + "schema.sql")) {
+        List.of(Billing.INBOX, "src/main/java/shop/Billing.java")) {
       service.write(
           file,
           service
@@ -154,7 +180,7 @@ final class InboxAnalysisTest {
         new Billing(root, false).listening(listener.formatted(write), Billing.TWO_DATABASES);
     service.writeInbox();
     service.listening(
-        listener.formatted("inbox.runOnce(" + ID + ", () -> { " + write + " });")
+        listener.formatted("inbox.runOnce(order.eventId(), \"Billing.bill\", () -> { " + write + " });")
             + "@Autowired LedgerKafkaInbox inbox;",
         Billing.TWO_DATABASES);
     assertThat(service.failing()).isEmpty();
@@ -164,12 +190,10 @@ final class InboxAnalysisTest {
     assertThat(service.failing()).isNotEmpty();
   }
 
-  private Billing withInbox(boolean jpa, String listener) throws IOException, CheckException {
+  private Billing with(Inbox inbox, boolean jpa, String listener) throws IOException, CheckException {
     Billing service =
         new Billing(root, jpa)
-            .with("3.5.6", listener.contains("orders") ? "spring.kafka.listener.type=batch" : "")
-            .listening("void bill(Order order) { ADD SEND }", "");
-    service.writeInbox();
+            .with("3.5.6", listener.contains("orders") ? "spring.kafka.listener.type=batch" : "");
     String apart =
         listener.contains("apart")
             ? """
@@ -183,9 +207,10 @@ final class InboxAnalysisTest {
                         ? "org.springframework.orm.jpa.JpaTransactionManager transactionManager(EntityManagerFactory all) { return new org.springframework.orm.jpa.JpaTransactionManager(all); }"
                         : "org.springframework.jdbc.support.JdbcTransactionManager transactionManager(DataSource db) { return new org.springframework.jdbc.support.JdbcTransactionManager(db); }")
             : "";
-    return service.listening(
-        spelled(jpa, listener.replace("(ID", "(" + ID))
-            + "@Autowired KafkaInbox inbox; @Autowired Till till; "
+    return inbox.addTo(
+        service,
+        spelled(jpa, listener)
+            + "@Autowired Till till; "
             + (apart.isEmpty() ? "" : "@Autowired Apart apart;"),
         spelled(jpa, TYPES) + apart);
   }

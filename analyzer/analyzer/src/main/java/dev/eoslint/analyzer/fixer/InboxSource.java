@@ -105,7 +105,6 @@ record InboxSource(InboxClass inbox) {
             List.of(
                 "java.lang.reflect.UndeclaredThrowableException",
                 "java.sql.Connection",
-                "java.sql.SQLException",
                 "java.sql.Savepoint",
                 "java.time.Duration",
                 "org.apache.kafka.clients.consumer.ConsumerRecord",

@@ -29,7 +29,9 @@ public final class LibraryCalls {
     /** Its failure goes to a fallback. */
     FALLS_BACK,
     /** A transaction template that does not join. */
-    NEW_TRANSACTION
+    NEW_TRANSACTION,
+    /** A transaction template whose manager leaves the rollback to the transaction's owner. */
+    JOINS_WITHOUT_MARK
   }
 
   /**
@@ -45,6 +47,10 @@ public final class LibraryCalls {
       boolean takesObject,
       Role role,
       Frame frame) {
+    public Occurrence at() {
+      return new Occurrence(site, frame);
+    }
+
     public String simpleType() {
       return Words.afterLastDot(type);
     }

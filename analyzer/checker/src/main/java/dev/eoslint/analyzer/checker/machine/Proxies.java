@@ -91,6 +91,8 @@ record Proxies(Machine machine) {
         && (propagation == AroundAdvice.Propagation.JOIN
             || propagation == AroundAdvice.Propagation.JOIN_IF_OPEN)) {
       return joined(advice, open.get(), code);
+    } else if (open.isPresent() && propagation == AroundAdvice.Propagation.JOIN_WITHOUT_MARK) {
+      return completed(code);
     } else if (propagation == AroundAdvice.Propagation.JOIN_IF_OPEN) {
       return code.get();
     }

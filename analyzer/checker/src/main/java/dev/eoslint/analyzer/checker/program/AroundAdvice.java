@@ -36,6 +36,8 @@ public sealed interface AroundAdvice {
   /** What becomes of a transaction that is already open. */
   enum Propagation {
     JOIN,
+    /** Joins it, and does not mark it for rollback on a failure. */
+    JOIN_WITHOUT_MARK,
     /** Joins it, and opens none otherwise. */
     JOIN_IF_OPEN,
     /** Sets a savepoint in it, to which a failure rolls back. */

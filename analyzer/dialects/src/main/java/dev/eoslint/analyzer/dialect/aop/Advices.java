@@ -80,9 +80,11 @@ public final class Advices {
       Trace trace, Site site, List<Frame.EnclosingScope> added) {
     Optional<Call> call = trace.calls().at(site).findFirst();
     Propagation propagation =
-        call.filter(known -> known.role() == LibraryCalls.Role.NEW_TRANSACTION).isPresent()
-            ? Propagation.NEW
-            : Propagation.JOIN;
+        switch (call.map(Call::role).orElse(LibraryCalls.Role.NONE)) {
+          case NEW_TRANSACTION -> Propagation.NEW;
+          case JOINS_WITHOUT_MARK -> Propagation.JOIN_WITHOUT_MARK;
+          default -> Propagation.JOIN;
+        };
     String database =
         call.map(known -> trace.meanings().databaseAt(Place.of(site, known.frame()))).orElse("");
     List<AroundAdvice> found = new ArrayList<>();

@@ -91,7 +91,16 @@ final class Handlers {
     return isDeclaredHandler(method)
         || ((HandlerTypes.takesRecords(declared.parameters()) || takesEnvelope(method))
             && !declared.isConstructor()
+            && !runsWorkOfCaller(method)
             && LibraryName.HANDLER_RESULT_TYPE.matches(declared.returnType().simpleName()));
+  }
+
+  /** Returns whether a method takes its work as an interface of its own class, as an inbox does. */
+  private static boolean runsWorkOfCaller(MethodSymbol method) {
+    return method
+        .parameterTypes()
+        .flatMap(type -> type.symbol().stream())
+        .anyMatch(type -> type.isInterface() && type.outer().equals(Optional.of(method.owner())));
   }
 
   /** Some libraries send the same type that they deliver, so the method's name must fit too. */

@@ -3,7 +3,9 @@ package dev.eoslint.analyzer.pipeline.call;
 import dev.eoslint.analyzer.dialect.aop.ClientFallbacks;
 import dev.eoslint.analyzer.dialect.delivery.Ports;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
+import dev.eoslint.analyzer.dialect.effect.persistence.DatabaseTransactions;
 import dev.eoslint.analyzer.dialect.inject.ConstantNames;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.facts.FactCollector;
@@ -11,6 +13,7 @@ import dev.eoslint.analyzer.facts.LibraryCalls.Role;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -30,6 +33,9 @@ public final class CallRoles {
   /** The transaction templates that do not join, each as its execution and its object there. */
   private final Set<List<Integer>> separateTemplates = new HashSet<>();
 
+  /** The transaction managers that leave a rollback to the transaction's owner, named likewise. */
+  private final Set<List<Integer>> lenientManagers = new HashSet<>();
+
   public CallRoles(FactCollector facts, ClientFallbacks fallbacks) {
     this.fallbacks = fallbacks;
     this.facts = facts;
@@ -39,13 +45,16 @@ public final class CallRoles {
   void add(Invocation call) {
     if (call.method().startsWith("setPropagationBehavior")
         && ConstantNames.areGivenTo(call, "REQUIRES_NEW")) {
-      templatesOf(call).forEach(separateTemplates::add);
+      objectsOf(call.receiver()).forEach(separateTemplates::add);
+    } else if (call.method().equals("setGlobalRollbackOnParticipationFailure")
+        && call.argument(0).flatMap(AbstractValue::text).equals(Optional.of("false"))) {
+      objectsOf(call.receiver()).forEach(lenientManagers::add);
     }
     facts.trace().calls().add(call, () -> roleOf(call));
   }
 
-  private Stream<List<Integer>> templatesOf(Invocation call) {
-    return call.receiver().stream()
+  private Stream<List<Integer>> objectsOf(Optional<AbstractValue> value) {
+    return value.stream()
         .flatMap(each -> each.references().stream())
         .map(object -> List.of(facts.execution(), object));
   }
@@ -62,8 +71,12 @@ public final class CallRoles {
         && call.arguments().get(0).text().filter(IdempotencyNames::isKeyHeader).isPresent()) {
       return Role.SETS_KEY;
     } else if (!separateTemplates.isEmpty()
-        && templatesOf(call).anyMatch(separateTemplates::contains)) {
+        && objectsOf(call.receiver()).anyMatch(separateTemplates::contains)) {
       return Role.NEW_TRANSACTION;
+    } else if (!lenientManagers.isEmpty()
+        && objectsOf(call.receiverAttribute(DatabaseTransactions.MANAGER))
+            .anyMatch(lenientManagers::contains)) {
+      return Role.JOINS_WITHOUT_MARK;
     } else if (Ports.isCommand(call)) {
       return Role.COMMAND;
     }

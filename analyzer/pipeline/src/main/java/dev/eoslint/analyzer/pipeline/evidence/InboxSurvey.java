@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.facts.CallMeanings;
 import dev.eoslint.analyzer.facts.CallMeanings.Place;
 import dev.eoslint.analyzer.facts.DatabaseBeans;
 import dev.eoslint.analyzer.facts.Event;
+import dev.eoslint.analyzer.facts.Occurrence;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Effect;
@@ -20,6 +21,7 @@ import dev.eoslint.analyzer.model.Precondition.Answer;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.pipeline.program.Accesses;
 import dev.eoslint.analyzer.pipeline.program.FlowCode;
+import dev.eoslint.analyzer.pipeline.program.Surroundings;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.List;
 import java.util.Optional;
@@ -257,7 +259,7 @@ record InboxSurvey(FlowCode code, EventIds ids, List<Event> work, Event access) 
   }
 
   private Stream<Surroundings.Transaction> transactionsAround(Event event) {
-    return new Surroundings(code, event).intendedTransactions();
+    return new Surroundings(code, Occurrence.of(event)).intendedTransactions();
   }
 
   /** Returns whether a transaction begins in the body of {@code host}, or in what that calls. */

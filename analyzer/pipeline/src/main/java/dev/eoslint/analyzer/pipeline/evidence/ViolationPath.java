@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.engine.exception.Failures;
 import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.facts.Event;
+import dev.eoslint.analyzer.facts.Occurrence;
 import dev.eoslint.analyzer.facts.Rejection;
 import dev.eoslint.analyzer.facts.Rejection.Aftermath;
 import dev.eoslint.analyzer.ir.Expression;
@@ -16,9 +17,10 @@ import dev.eoslint.analyzer.knowledge.library.Exceptions;
 import dev.eoslint.analyzer.model.FailureDomain;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.Site;
-import dev.eoslint.analyzer.pipeline.evidence.Surroundings.Layer;
 import dev.eoslint.analyzer.pipeline.program.Accesses;
 import dev.eoslint.analyzer.pipeline.program.FlowCode;
+import dev.eoslint.analyzer.pipeline.program.Surroundings;
+import dev.eoslint.analyzer.pipeline.program.Surroundings.Layer;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +54,7 @@ final class ViolationPath {
 
     this.aftermath = rejection.aftermath();
     this.thrown = Optional.of(rejection.caughtAs()::contains);
-    List<Layer> layers = new Surroundings(code, insert).outward();
+    List<Layer> layers = new Surroundings(code, Occurrence.of(insert)).outward();
     for (int index = 0; index < layers.size(); index++) {
       Layer layer = layers.get(index);
       boolean inTransaction = holdTransaction(layers.subList(index + 1, layers.size()));
@@ -153,6 +155,9 @@ final class ViolationPath {
 
   private void leave(AroundAdvice.Transaction transaction, boolean inAnother) {
     Propagation propagation = transaction.propagation();
+    if (propagation == Propagation.JOIN_WITHOUT_MARK && inAnother) {
+      return;
+    }
     boolean joins = propagation == Propagation.JOIN || propagation == Propagation.JOIN_IF_OPEN;
     if (joins && inAnother) {
       if (thrown.isPresent() && transaction.noRollbackFor().isEmpty()) {

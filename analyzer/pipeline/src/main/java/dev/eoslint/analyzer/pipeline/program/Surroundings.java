@@ -1,4 +1,4 @@
-package dev.eoslint.analyzer.pipeline.evidence;
+package dev.eoslint.analyzer.pipeline.program;
 
 import dev.eoslint.analyzer.checker.program.AroundAdvice;
 import dev.eoslint.analyzer.dialect.aop.Advices;
@@ -6,13 +6,12 @@ import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.facts.CallMeanings.Place;
-import dev.eoslint.analyzer.facts.Event;
+import dev.eoslint.analyzer.facts.Occurrence;
 import dev.eoslint.analyzer.facts.ScopeFact;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Site;
-import dev.eoslint.analyzer.pipeline.program.FlowCode;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.Comparator;
 import java.util.List;
@@ -21,21 +20,21 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Lists the statements and the database transactions that an exception of a call passes. */
-record Surroundings(FlowCode code, Event call) {
+public record Surroundings(FlowCode code, Occurrence call) {
 
   /** Something around the call, which spans some code. */
-  sealed interface Layer {
+  public sealed interface Layer {
     Site span();
   }
 
-  record Attempt(Site span, Statement.Try statement, MethodSymbol method) implements Layer {}
+  public record Attempt(Site span, Statement.Try statement, MethodSymbol method) implements Layer {}
 
-  record Loop(Site span) implements Layer {}
+  public record Loop(Site span) implements Layer {}
 
-  record Transaction(Site span, AroundAdvice.Transaction advice) implements Layer {}
+  public record Transaction(Site span, AroundAdvice.Transaction advice) implements Layer {}
 
   /** Returns the layers, innermost first. */
-  List<Layer> outward() {
+  public List<Layer> outward() {
     Comparator<Layer> inward =
         Comparator.comparingLong((Layer layer) -> depthOf(layer.span())).thenComparing(Layer::span);
     return Stream.concat(statements(), transactions())
@@ -48,7 +47,7 @@ record Surroundings(FlowCode code, Event call) {
    * Returns the transactions of the database, and those of annotations that name no manager and get
    * Kafka's. These become the database's once {@code transaction-manager-mismatch} is cured.
    */
-  Stream<Transaction> intendedTransactions() {
+  public Stream<Transaction> intendedTransactions() {
     Stream<Transaction> unnamed =
         call.frame().entered().stream()
             .flatMap(
