@@ -119,10 +119,12 @@ record GradleRun(GradleValues values, Supplier<Linter> linter, Surroundings surr
   private Optional<String> inbox()
       throws UsageException, SettingsException, CheckException, IOException {
     InboxOutcome outcome =
-        new InboxWriter(linter.get(), request(), file -> true).write(Progress.NONE);
+        new InboxWriter(linter.get(), request(), file -> true)
+            .withMigration(InboxCommand.migration(values.value("migration"), surroundings))
+            .write(Progress.NONE);
     printFailures(outcome.result());
     InboxLines lines = new InboxLines(outcome, surroundings.workingFolder());
-    for (String line : Stream.concat(lines.done().stream(), lines.steps().stream()).toList()) {
+    for (String line : lines.done()) {
       print(line);
     }
     return outcome.failures().isEmpty()

@@ -57,8 +57,10 @@ final class GradleRunTest {
   void writesTheInboxClass() throws IOException {
     project.write("orders/src/main/java/shop/Points.java", InboxCommandTest.LISTENER);
 
-    assertThat(run("add-inbox")).isEmpty();
-    assertThat(printed()).contains("Wrote src/main/java/shop/KafkaInbox.java", "Before you deploy");
+    assertThat(run("add-inbox", "migration=db/V2.sql")).isEmpty();
+    assertThat(printed())
+        .contains("Wrote src/main/java/shop/KafkaInbox.java", "CREATE TABLE kafka_inbox");
+    assertThat(module.resolve("db/V2.sql")).content().contains("CREATE INDEX");
   }
 
   @Test

@@ -137,11 +137,19 @@ final class Analyzer {
         FixOutcome::remaining);
   }
 
-  /** Writes the inbox classes for the modules that are built. */
-  InboxOutcome writeInboxes(AnalysisOptions options) throws MojoExecutionException {
+  /** Writes the inbox classes for the modules that are built, and the migration if one is named. */
+  InboxOutcome writeInboxes(AnalysisOptions options, Optional<String> migration)
+      throws MojoExecutionException {
+    Optional<Path> file =
+        migration.isEmpty()
+            ? Optional.empty()
+            : Optional.of(FilePath.of("migration", migration.get(), startFolder));
     return run(
         request(options),
-        request -> new InboxWriter(linter, request, this::isBuilt).write(Progress.NONE),
+        request ->
+            new InboxWriter(linter, request, this::isBuilt)
+                .withMigration(file)
+                .write(Progress.NONE),
         InboxOutcome::result);
   }
 

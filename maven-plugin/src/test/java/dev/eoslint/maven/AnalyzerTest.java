@@ -259,6 +259,35 @@ final class AnalyzerTest {
     assertThat(analyzer("pricing").updateBaseline(options, true).removed()).isOne();
   }
 
+  @Test
+  void addsTheInboxOnlyToTheModulesOfItsBuild() throws Exception {
+    for (String module : List.of("gates", "tolls")) {
+      write(module + "/pom.xml", "<project/>");
+      write(
+          module + "/src/main/java/Visits.java",
+          """
+          import org.springframework.jdbc.core.JdbcTemplate;
+          import org.springframework.kafka.annotation.KafkaListener;
+
+          @org.springframework.stereotype.Component
+          class Visits {
+            @org.springframework.beans.factory.annotation.Autowired JdbcTemplate jdbc;
+
+            @KafkaListener(topics = "visits", groupId = "counts")
+            void count(org.apache.kafka.clients.consumer.ConsumerRecord<String, String> visit) {
+              jdbc.update("UPDATE sites SET visits = visits + 1 WHERE name = ?", visit.key());
+            }
+          }
+          """);
+    }
+    AnalysisOptions options = options(Optional.empty(), RuleSelection.NONE);
+
+    assertThat(analyzer("gates").writeInboxes(options, Optional.of("db/V2.sql")).written())
+        .map(Path::of)
+        .containsExactly(
+            Path.of("gates/db/V2.sql"), Path.of("gates/src/main/java/KafkaInbox.java"));
+  }
+
   private BuildAnalysis analyze(RuleSelection rules) throws MojoExecutionException {
     return analyzer("pricing").analyze(options(Optional.empty(), rules), Progress.NONE);
   }

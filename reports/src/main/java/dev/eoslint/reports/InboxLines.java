@@ -1,6 +1,7 @@
 package dev.eoslint.reports;
 
 import dev.eoslint.analyzer.fixer.InboxOutcome;
+import dev.eoslint.analyzer.fixer.InboxTable;
 import dev.eoslint.analyzer.model.Internal;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,14 +15,16 @@ import java.util.List;
 @Internal
 public record InboxLines(InboxOutcome outcome, Path workingFolder) {
 
-  /** Returns a line for each file, and what to do next. */
+  /** Returns a line for each file, the statements for each table, and what to do next. */
   public List<String> done() {
     List<String> lines = new ArrayList<>();
-    outcome
-        .written()
-        .forEach(file -> lines.add((file.isNew() ? "Wrote " : "Added to ") + nameOf(file.path())));
+    outcome.written().forEach(path -> lines.add("Wrote " + nameOf(path)));
     outcome.existing().forEach(path -> lines.add("Kept " + nameOf(path)));
-    if (!lines.isEmpty()) {
+    outcome.tables().stream()
+        .map(InboxTable::name)
+        .distinct()
+        .forEach(name -> lines.addAll(linesOfTable(name)));
+    if (!outcome.tables().isEmpty()) {
       lines.add("Now call the class as the findings show.");
     } else if (outcome.failures().isEmpty()) {
       lines.add(
@@ -30,14 +33,24 @@ public record InboxLines(InboxOutcome outcome, Path workingFolder) {
     return lines;
   }
 
-  /** Returns what the user must do before the class works. */
-  public List<String> steps() {
-    return outcome.steps().stream().map(Printable::oneLine).toList();
-  }
-
-  /** Returns a sentence for each class that was not added. */
+  /** Returns a sentence for each file that was not added. */
   public List<String> failures() {
     return outcome.failures().stream().map(Printable::oneLine).toList();
+  }
+
+  private List<String> linesOfTable(String name) {
+    List<InboxTable> tables =
+        outcome.tables().stream().filter(table -> table.name().equals(name)).toList();
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "The application does not start without this table"
+            + (tables.stream().allMatch(InboxTable::followsHibernate)
+                ? ", unless Hibernate's ddl-auto is update or create:"
+                : ":"));
+    lines.addAll(tables.get(0).statements());
+    lines.add("In a script that runs at every start, such as schema.sql, use this instead:");
+    lines.add(tables.get(0).repeatableStatement());
+    return lines;
   }
 
   private String nameOf(String path) {

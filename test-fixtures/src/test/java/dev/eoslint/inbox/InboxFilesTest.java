@@ -4,158 +4,132 @@ import static dev.eoslint.inbox.Billing.INBOX;
 import static dev.eoslint.inbox.Billing.RESOURCES;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.eoslint.analyzer.check.CheckException;
 import dev.eoslint.analyzer.fixer.InboxOutcome;
+import dev.eoslint.analyzer.fixer.InboxTable;
+import dev.eoslint.analyzer.fixer.InboxWriter;
+import dev.eoslint.analyzer.lint.LintRequest;
+import dev.eoslint.analyzer.lint.LintSettings;
+import dev.eoslint.analyzer.source.Progress;
+import dev.eoslint.analyzer.source.ResolvedModule;
+import dev.eoslint.fixtures.ShippedLinter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The inbox class and its table go where the project expects them, and replace nothing. */
+/** The command adds the class and the named migration to its build, and changes no file. */
 final class InboxFilesTest {
-  private static final String FLYWAY = "org.flywaydb:flyway-core";
-  private static final String LIQUIBASE = "org.liquibase:liquibase-core";
-  private static final String TABLE = "CREATE TABLE accounts (id VARCHAR(9) PRIMARY KEY)";
+  private static final String MIGRATION = RESOURCES + "db/migration/V2__inbox.sql";
+  private static final String LISTENER = "void bill(Order order) { ADD SEND }";
+  private static final String LEDGER = "@Autowired @Qualifier(\"ledger\") JdbcTemplate ledger;";
+  private static final String BOOKING =
+      "void book(Order order) { ledger.update(\"UPDATE books SET total = total + 1\"); SEND }";
 
-  @TempDir private Path root;
+  private Path root;
+
+  @BeforeEach
+  void createRoot(@TempDir Path folder) throws IOException {
+    root = Files.createDirectory(folder.toRealPath().resolve("repository"));
+  }
 
   @ParameterizedTest
   @CsvSource(
-      delimiter = '|',
       textBlock =
           """
-          ''                                                      | db/migration/V9__a.sql db/migration/V10__b.sql | db/migration/V11
-          ''                                                      | db/migration/V1_09__a.sql db/migration/R__b.sql | db/migration/V1_10
-          spring.flyway.locations=classpath:sql/{vendor}          | sql/postgresql/V007__a.sql sql/h2/V9__a.sql    | sql/postgresql/V008
-          spring.flyway.locations=classpath:/one,classpath:/other | one/V1__a.sql other/V2.5__b.sql                | other/V2.6
+          org.flywaydb:flyway-core,     db/migration/V1__accounts.sql
+          org.liquibase:liquibase-core, db/changelog/db.changelog-master.yaml
+          org.postgresql:postgresql,    schema.sql
           """)
-  void followsTheLatestMigrationOfFlyway(String properties, String existing, String next)
-      throws Exception {
-    Billing service = service(false, properties, FLYWAY);
-    for (String file : existing.split(" ", -1)) {
-      service.write(RESOURCES + file, TABLE + ";");
-    }
-    String migration = RESOURCES + next + "__create_kafka_inbox.sql";
+  void writesOnlyTheClassWhateverCreatesTheSchema(String library, String file) throws Exception {
+    Billing service =
+        new Billing(root, false)
+            .with("3.5.6", "spring.flyway.default-schema=shop spring.sql.init.mode=always", library)
+            .listening(LISTENER, "");
+    service.write(RESOURCES + file, "");
+    Map<Path, String> before = contents();
 
     InboxOutcome outcome = service.writeInbox();
-    assertThat(pathsOf(outcome)).containsExactly(migration, INBOX);
-    assertThat(outcome.steps()).isEmpty();
-    assertThat(service.read(migration)).startsWith("CREATE TABLE kafka_inbox (id VARCHAR(255) ");
+    assertThat(outcome.written()).containsExactly(INBOX);
+    assertThat(outcome.tables()).containsExactly(new InboxTable("kafka_inbox", false));
+    assertThat(contents()).containsAllEntriesOf(before).hasSize(before.size() + 1);
+  }
+
+  @Test
+  void writesTheNamedMigration() throws Exception {
+    Billing service = service("");
+
+    assertThat(write("", MIGRATION).written()).containsExactly(MIGRATION, INBOX);
+    assertThat(service.read(MIGRATION))
+        .isEqualTo(
+            """
+            CREATE TABLE kafka_inbox (id VARCHAR(255) NOT NULL PRIMARY KEY, outcome VARCHAR(4000), stored_at_millis NUMERIC(19) NOT NULL);
+            CREATE INDEX kafka_inbox_stored_at ON kafka_inbox (stored_at_millis);
+            """);
   }
 
   @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          root.yaml | databaseChangeLog:~- include:~    file: a.sql                         | ~- include:~    file: create-kafka-inbox.sql~    relativeToChangelogFile: true~ | db/
-          root.yml  | databaseChangeLog:~  - include:~      file: a.sql~                    | ~  - include:~      file: create-kafka-inbox.sql~                               | db/
-          root.xml  | <databaseChangeLog>~<!-- ~<includeAll path="x"/> --></databaseChangeLog> | <include file="create-kafka-inbox.sql" relativeToChangelogFile="true"/>~</databaseChangeLog> | db/
-          root.xml  | <databaseChangeLog>~<includeAll path="all/" relativeToChangelogFile="true"/></databaseChangeLog> | ''                                           | db/all/
-          root.yaml | databaseChangeLog:~  - includeAll:~      path: classpath:/db/changes~ | ''                                                                              | db/changes/
-          """)
-  void isIncludedOnceByLiquibase(String name, String log, String added, String folder)
-      throws Exception {
-    Billing service = service(false, "spring.liquibase.change-log=classpath:db/" + name, LIQUIBASE);
-    String file = RESOURCES + "db/" + name;
-    service.write(file, log.replace('~', '\n'));
-
-    assertThat(service.writeInbox().steps()).isEmpty();
-    assertThat(service.read(RESOURCES + folder + "create-kafka-inbox.sql"))
-        .startsWith("--liquibase formatted sql\n\n--changeset ");
-    assertThat(service.read(file)).contains(added.replace('~', '\n'));
-    assertThat(service.read(file).contains("create-kafka-inbox")).isEqualTo(!added.isEmpty());
-  }
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          A;~        | A;~~NEW;~
-          A;~B -- b  | A;~B -- b~;~~NEW;~
-          A~B        | A~B~~NEW~
-          A;^~       | A;^~^~NEW;^~
-          """)
-  void continuesAScriptInItsOwnStyle(String before, String after) throws Exception {
-    Billing service = service(false, "spring.sql.init.mode=always");
-    service.write(RESOURCES + "schema.sql", before.replace('~', '\n').replace('^', '\r'));
-
-    assertThat(service.writeInbox().steps()).isEmpty();
-    assertThat(
-            service
-                .read(RESOURCES + "schema.sql")
-                .replaceFirst("CREATE TABLE IF NOT EXISTS kafka_inbox \\(.*\\)", "NEW"))
-        .isEqualTo(after.replace('~', '\n').replace('^', '\r'));
-  }
-
-  @Test
-  void saysThatNothingRunsItsScript() throws Exception {
-    InboxOutcome outcome = service(false, "").writeInbox();
-
-    assertThat(pathsOf(outcome)).containsExactly(RESOURCES + "schema.sql", INBOX);
-    assertThat(outcome.steps()).singleElement().asString().startsWith("Before you deploy, create");
-  }
-
-  @Test
-  void letsHibernateCreateTheTableInItsSchema() throws Exception {
-    Billing service =
-        service(
-            true,
-            "spring.jpa.hibernate.ddl-auto=update spring.jpa.properties.hibernate.default_schema=shop");
-
-    assertThat(pathsOf(service.writeInbox())).containsExactly(INBOX);
-    assertThat(service.read(INBOX))
-        .contains(
-            "@Table(name = \"kafka_inbox\", schema = \"shop\")",
-            "FROM shop.kafka_inbox",
-            "import jakarta.persistence.Entity;");
-  }
-
-  @Test
-  void keepsTheCaseOfIdsOnMysql() throws Exception {
-    Billing service = service(false, "");
-    String settings = RESOURCES + "application.properties";
-    service.write(settings, service.read(settings).replace("postgresql", "mysql"));
-    service.writeInbox();
-
-    assertThat(service.read(RESOURCES + "schema.sql")).contains("COLLATE utf8mb4_bin");
-  }
-
-  @Test
-  void takesOtherNamesBesideAnotherTableOfItsName() throws Exception {
-    Billing service = service(false, "");
-    service.write(RESOURCES + "schema.sql", "CREATE TABLE kafka_inbox (id TEXT PRIMARY KEY);\n");
-    service.writeInbox();
-
-    assertThat(service.read("src/main/java/shop/KafkaRecordInbox.java"))
-        .contains("FROM kafka_record_inbox");
-    assertThat(service.read(RESOURCES + "schema.sql")).contains("EXISTS kafka_record_inbox");
-  }
-
-  @Test
-  void writesNothingTheSecondTime() throws Exception {
-    Billing service = service(false, "");
+  @ValueSource(
+      strings = {
+        LISTENER,
+        "void bill(Order order) { inbox.runOnce(order.eventId(), \"bill\", () -> { ADD }); SEND } @Autowired KafkaInbox inbox;"
+      })
+  void keepsAnExistingClassAndStillWritesItsMigration(String listener) throws Exception {
+    Billing service = service("");
     service.writeInbox();
     String edited = service.read(INBOX) + "// ours\n";
     service.write(INBOX, edited);
+    service.listening(listener, "");
 
-    InboxOutcome outcome = service.writeInbox();
-    assertThat(outcome.written()).isEmpty();
+    InboxOutcome outcome = write("", MIGRATION);
+    assertThat(outcome.written()).containsExactly(MIGRATION);
     assertThat(outcome.existing()).containsExactly(INBOX);
     assertThat(service.read(INBOX)).isEqualTo(edited);
+    assertThat(service.read(MIGRATION)).startsWith("CREATE TABLE kafka_inbox ");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "pom.xml, it exists already",
+    "src, it exists already",
+    "pom.xml/V2.sql, is not a folder",
+    "../V2.sql, outside this build"
+  })
+  void writesNothingIfItCannotWriteTheMigration(String file, String reason) throws Exception {
+    service("");
+
+    assertRefused("", file, reason);
   }
 
   @Test
-  void addsNoClassWithoutItsTable() throws Exception {
-    Billing service = service(false, "");
-    Files.createDirectory(root.resolve(RESOURCES + "schema.sql"));
+  void refusesOneMigrationForTwoApplications() throws Exception {
+    service("gates");
+    service("tolls");
 
-    assertThat(service.writeInbox().failures()).singleElement().asString().contains(INBOX);
-    assertThat(root.resolve(INBOX)).doesNotExist();
+    assertRefused("", MIGRATION, "each of the applications in 'gates', 'tolls'");
+    assertThat(write("gates", MIGRATION).written()).containsExactly(MIGRATION, "gates/" + INBOX);
+  }
+
+  @Test
+  void refusesOneMigrationForTwoDatabases() throws Exception {
+    new Billing(root, false)
+        .listening(
+            LISTENER + LEDGER + "@KafkaListener(topics = \"bookings\") " + BOOKING,
+            Billing.TWO_DATABASES);
+
+    assertRefused("", MIGRATION, "several databases");
   }
 
   @Test
@@ -163,15 +137,147 @@ final class InboxFilesTest {
     Billing service = new Billing(root, false).listening("void bill(Order order) { SEND }", "");
 
     assertThat(service.writeInbox().written()).isEmpty();
+    assertRefused("", MIGRATION, "no listener needs or has an inbox class");
   }
 
-  private Billing service(boolean jpa, String properties, String... libraries) throws IOException {
-    return new Billing(root, jpa)
-        .with("3.5.6", properties, libraries)
-        .listening("void bill(Order order) { ADD SEND }", "");
+  @ParameterizedTest
+  @CsvSource({
+    "2ndDataSource, Db2nd, 2ndDataSource",
+    "app.ledger-db, AppLedger, app.ledger-db",
+    "bücherDb, Bucher, b\\u00fccherDb",
+    "账本, U8D26U672C, \\u8d26\\u672c"
+  })
+  void makesAJavaNameOfAnyBean(String bean, String prefix, String literal) throws Exception {
+    Billing service =
+        new Billing(root, false)
+            .listening(
+                BOOKING + LEDGER,
+                Billing.TWO_DATABASES
+                    .replace("@Bean DataSource", "@Bean(\"ledgerDb\") DataSource")
+                    .replace("\"ledgerDb\"", '"' + bean + '"'));
+    String path = INBOX.replace("KafkaInbox", prefix + "KafkaInbox");
+
+    assertThat(service.writeInbox().written()).containsExactly(path);
+    assertThat(service.read(path))
+        .contains("class " + prefix + "KafkaInbox ", "@Qualifier(\"" + literal + "\")");
   }
 
-  private static List<String> pathsOf(InboxOutcome outcome) {
-    return outcome.written().stream().map(InboxOutcome.Written::path).toList();
+  @ParameterizedTest
+  @CsvSource({
+    "accounts, KafkaInbox, kafka_inbox",
+    "KAFKA_INBOX, KafkaRecordInbox, kafka_record_inbox"
+  })
+  void keepsItsNamesBesideItsOwnTable(String existing, String name, String table) throws Exception {
+    Billing service = service("");
+    String schema = "CREATE TABLE " + existing + " (id TEXT PRIMARY KEY);\n";
+    service.write(RESOURCES + "schema.sql", schema);
+    String path = INBOX.replace("KafkaInbox", name);
+    InboxTable first = service.writeInbox().tables().get(0);
+    assertThat(first.name()).isEqualTo(table);
+    assertThat(service.writeInbox().tables()).containsExactly(first);
+
+    service.write(RESOURCES + "schema.sql", schema + first.repeatableStatement());
+    Files.delete(root.resolve(path));
+
+    assertThat(service.writeInbox().written()).containsExactly(path);
+    assertThat(service.read(path)).contains("FROM " + table + " ");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"gates", "gates/src/main/java/shop/Billing.java"})
+  void writesOnlyIntoTheModuleOfItsPath(String input) throws Exception {
+    service("gates");
+    service("tolls");
+
+    assertThat(writer(input).write(Progress.NONE).written()).containsExactly("gates/" + INBOX);
+  }
+
+  @Test
+  void leavesAProjectAloneThatOnlyLiesInTheFolderOfTheBuild() throws Exception {
+    service("");
+    service("tolls");
+    InboxWriter writer = writer("", module("src/main/java"));
+
+    assertThat(writer.write(Progress.NONE).written()).containsExactly(INBOX);
+    assertThat(
+            writer
+                .withMigration(Optional.of(root.resolve("tolls/" + MIGRATION)))
+                .write(Progress.NONE)
+                .failures())
+        .singleElement()
+        .asString()
+        .endsWith("outside this build.");
+  }
+
+  @Test
+  @DisabledOnOs(OS.WINDOWS)
+  void followsNoLinkOutOfTheProject() throws Exception {
+    service("");
+    Path outside = Files.createDirectory(root.resolveSibling("outside"));
+    Files.createSymbolicLink(root.resolve("db"), outside);
+    assertRefused("", "db/V2.sql", "outside this build");
+
+    Path sources = root.resolve("src/main/java/shop");
+    Files.createSymbolicLink(sources, Files.move(sources, outside.resolve("shop")));
+    assertThat(writer("").write(Progress.NONE).written()).isEmpty();
+    assertThat(outside.resolve("shop/KafkaInbox.java")).doesNotExist();
+  }
+
+  @Test
+  void addsNothingToGeneratedSources() throws Exception {
+    service("");
+    Files.move(
+        root.resolve("src/main/java"),
+        Files.createDirectory(root.resolve("target")).resolve("listeners"));
+
+    assertThat(
+            writer("target/listeners", module("target/listeners")).write(Progress.NONE).written())
+        .isEmpty();
+  }
+
+  private Billing service(String folder) throws IOException {
+    return new Billing(root.resolve(folder), false).listening(LISTENER, "");
+  }
+
+  private ResolvedModule module(String sources) {
+    return new ResolvedModule(
+        root,
+        List.of(root.resolve(sources)),
+        List.of(),
+        root.resolve("target"),
+        Map.of("org.springframework.kafka:spring-kafka", "3.3.10"),
+        Map.of());
+  }
+
+  private InboxWriter writer(String input, ResolvedModule... modules) {
+    return new InboxWriter(
+        ShippedLinter.INSTANCE,
+        new LintRequest(
+            root, List.of(root.resolve(input)), LintSettings.defaults(), List.of(modules)),
+        file -> true);
+  }
+
+  private InboxOutcome write(String input, String migration) throws CheckException {
+    return writer(input)
+        .withMigration(Optional.of(root.resolve(migration).normalize()))
+        .write(Progress.NONE);
+  }
+
+  private void assertRefused(String input, String migration, String reason) throws Exception {
+    Map<Path, String> before = contents();
+
+    assertThat(write(input, migration).failures()).singleElement().asString().contains(reason);
+    assertThat(contents()).isEqualTo(before);
+  }
+
+  /** Returns the text of each file in and beside the project. */
+  private Map<Path, String> contents() throws IOException {
+    Map<Path, String> contents = new HashMap<>();
+    try (Stream<Path> all = Files.walk(root.getParent())) {
+      for (Path file : all.filter(Files::isRegularFile).toList()) {
+        contents.put(file, Files.readString(file));
+      }
+    }
+    return contents;
   }
 }

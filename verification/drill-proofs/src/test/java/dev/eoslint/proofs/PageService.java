@@ -3,7 +3,6 @@ package dev.eoslint.proofs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.analyzer.check.CheckException;
-import dev.eoslint.analyzer.fixer.InboxOutcome;
 import dev.eoslint.analyzer.fixer.InboxWriter;
 import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintSettings;
@@ -78,11 +77,11 @@ record PageService(Map<String, String> files) {
     }
     LintRequest request = new LintRequest(root, List.of(root), LintSettings.defaults());
     Map<String, String> written = new LinkedHashMap<>();
-    for (InboxOutcome.Written file :
+    for (String file :
         new InboxWriter(new Linter(BuiltInRules.ruleSet()), request, any -> true)
             .write(Progress.NONE)
             .written()) {
-      written.put(file.path(), Files.readString(root.resolve(file.path())));
+      written.put(file, Files.readString(root.resolve(file)));
     }
     return written;
   }

@@ -7,18 +7,15 @@ import java.util.List;
 /**
  * What the {@link InboxWriter} has done. Paths are relative to the root of the result.
  *
+ * @param written the files that it has created
  * @param existing the classes that the project has already
- * @param steps what the user still has to do, in sentences
- * @param failures why a class or its table was not added, in sentences
+ * @param tables the different tables that the new and the existing classes need
+ * @param failures why a file was not added, in sentences
  */
 @Internal
 public record InboxOutcome(
-    List<Written> written,
+    List<String> written,
     List<String> existing,
-    List<String> steps,
+    List<InboxTable> tables,
     List<String> failures,
-    LintResult result) {
-
-  /** A file that was created, or that has got further lines. */
-  public record Written(String path, boolean isNew) {}
-}
+    LintResult result) {}

@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.fixer;
 
-import dev.eoslint.analyzer.model.FixContext.SqlDialect;
 import dev.eoslint.analyzer.model.InboxClass;
 import dev.eoslint.analyzer.model.InboxClass.Client;
 import java.io.IOException;
@@ -16,15 +15,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Writes the source of an inbox class and the statement for its table. The source compiles with
- * Java 8, and its SQL is standard.
- */
+/** Writes the source of an inbox class. It compiles with Java 8, and its SQL is standard. */
 record InboxSource(InboxClass inbox) {
   private static final Pattern BLANK = Pattern.compile("\\$\\{(\\w+)}");
-
-  /** MySQL ignores case by default, and would take two ids for one. */
-  private static final String MYSQL_ID = "VARCHAR(255) COLLATE utf8mb4_bin";
 
   /**
    * Returns the class. A line such as {@code #jpa} in the template starts a part for one form.
@@ -49,30 +42,8 @@ record InboxSource(InboxClass inbox) {
             blank -> Matcher.quoteReplacement(Objects.requireNonNull(values.get(blank.group(1)))));
   }
 
-  /**
-   * Returns the statement, in one line and without a semicolon.
-   *
-   * @param repeatable whether it may run when the table exists
-   */
-  String createTable(boolean repeatable) {
-    return "CREATE TABLE %s%s (id %s NOT NULL PRIMARY KEY, outcome VARCHAR(4000), stored_at_millis NUMERIC(19) NOT NULL)"
-        .formatted(
-            repeatable ? "IF NOT EXISTS " : "",
-            inbox.table(),
-            isMysql() ? MYSQL_ID : "VARCHAR(255)");
-  }
-
-  /** Returns the name of the table without its schema. */
-  String tableName() {
-    return inbox.table().substring(inbox.table().indexOf('.') + 1);
-  }
-
   private boolean isJdbc() {
     return inbox.client() == Client.JDBC;
-  }
-
-  private boolean isMysql() {
-    return inbox.dialect() == SqlDialect.MYSQL;
   }
 
   private Map<String, String> values(boolean namesBean) {
@@ -90,13 +61,18 @@ record InboxSource(InboxClass inbox) {
         "table",
         inbox.table(),
         "createTable",
-        createTable(false),
+        InboxTable.of(inbox).createTable(),
         "createIndex",
-        "CREATE INDEX %1$s_stored_at ON %1$s (stored_at_millis)".formatted(tableName()));
+        InboxTable.of(inbox).createIndex());
   }
 
+  /** Returns the inside of a string literal in ASCII, which every source encoding reads alike. */
   private static String escaped(String text) {
-    return text.replace("\\", "\\\\").replace("\"", "\\\"");
+    return text.replace("\\", "\\\\")
+        .replace("\"", "\\\"")
+        .chars()
+        .mapToObj(each -> each < 0x80 ? Character.toString(each) : "\\u%04x".formatted(each))
+        .collect(Collectors.joining());
   }
 
   private Stream<String> imports() {

@@ -50,22 +50,11 @@ final class Snapshot {
    * @throws IOException if it has another text now, or its text would not give the same bytes again
    */
   static Snapshot read(Path location, String analyzed) throws IOException {
-    Snapshot snapshot = read(location);
-    if (!snapshot.text.equals(analyzed)) {
-      throw snapshot.refusal(CHANGED);
-    }
-    return snapshot;
-  }
-
-  /**
-   * Reads a file as it is now.
-   *
-   * @throws IOException if its text would not give the same bytes again
-   */
-  static Snapshot read(Path location) throws IOException {
     Snapshot snapshot = new Snapshot(location, Files.readAllBytes(location));
     if (!Arrays.equals(snapshot.encode(snapshot.text), snapshot.bytes)) {
       throw snapshot.refusal("it is not valid " + snapshot.charset);
+    } else if (!snapshot.text.equals(analyzed)) {
+      throw snapshot.refusal(CHANGED);
     }
     return snapshot;
   }

@@ -8,7 +8,6 @@ import java.util.Optional;
  * @param dataSource the name of its {@code DataSource}
  * @param primary whether Spring injects that one by type
  * @param entityManagerFactory the name of the factory that the application declares for it
- * @param migrated whether Flyway or Liquibase would run on it
  */
 public record DatabaseBeans(
-    String dataSource, boolean primary, Optional<String> entityManagerFactory, boolean migrated) {}
+    String dataSource, boolean primary, Optional<String> entityManagerFactory) {}

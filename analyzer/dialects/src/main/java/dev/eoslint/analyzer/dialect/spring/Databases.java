@@ -331,7 +331,6 @@ final class Databases implements CallObserver {
 
   private Map<String, DatabaseBeans> describe() {
     List<Bean> sources = beans.endingWith("DataSource");
-    boolean migratesPrimary = sources.stream().noneMatch(Databases::isMigrated);
     Map<String, DatabaseBeans> found = new LinkedHashMap<>();
     for (Bean source : sources) {
       Optional<String> database = of(source, LONGEST_CHAIN);
@@ -343,19 +342,13 @@ final class Databases implements CallObserver {
               entityManagerFactories().stream()
                   .filter(factory -> of(factory, LONGEST_CHAIN).equals(database))
                   .map(Databases::nameOf)
-                  .findFirst(),
-              migratesPrimary ? source.isPrimary() : isMigrated(source)));
+                  .findFirst()));
     }
     return found;
   }
 
   private static String nameOf(Bean bean) {
     return bean.names().stream().findFirst().orElse(bean.method().declaration().name());
-  }
-
-  private static boolean isMigrated(Bean source) {
-    return Stream.of("FlywayDataSource", "LiquibaseDataSource")
-        .anyMatch(source.method().declaration()::hasAnnotation);
   }
 
   /** Returns the database of a repository or mapper, if all scans that can find it agree. */

@@ -3,13 +3,16 @@ package dev.eoslint.analyzer.dialect.effect.call;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.facts.DatabaseBeans;
 import dev.eoslint.analyzer.knowledge.names.Folders;
-import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.InboxClass;
 import dev.eoslint.analyzer.model.InboxClass.Client;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.FileKind;
+import dev.eoslint.analyzer.source.SourceFile;
+import dev.eoslint.analyzer.source.SourceTree;
 import dev.eoslint.analyzer.symbols.JavaProject;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
+import java.text.Normalizer;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -38,42 +41,37 @@ record InboxSetup(
   private static final Set<String> STEREOTYPES =
       Set.of("Component", "Service", "Configuration", "Controller", "RestController");
 
+  private static final String TABLE = "kafka_inbox";
+  private static final String OTHER_TABLE = "kafka_record_inbox";
+
   Optional<InboxClass> find() {
     if (hasOtherTransactions()) {
       return Optional.empty();
     }
-    List<String> prefix =
-        database.filter(beans -> !beans.primary()).stream()
-            .flatMap(beans -> Words.of(beans.dataSource()).stream())
-            .filter(word -> !PLAIN_WORDS.contains(word))
-            .toList();
+    String prefix = database.filter(beans -> !beans.primary()).map(InboxSetup::prefixOf).orElse("");
+    String usual = prefix + "KafkaInbox";
+    String other = prefix + "KafkaRecordInbox";
     Optional<TypeSymbol> written =
-        Stream.of(nameOf(prefix, "KafkaInbox"), nameOf(prefix, "KafkaRecordInbox"))
-            .flatMap(this::typesNamed)
-            .filter(InboxSetup::isInbox)
-            .findFirst();
+        Stream.of(usual, other).flatMap(this::typesNamed).filter(InboxSetup::isInbox).findFirst();
     // Code that followed other advice may have a class or a table of the usual name.
-    boolean taken = typesNamed(nameOf(prefix, "KafkaInbox")).findAny().isPresent() || hasTable();
+    boolean taken =
+        written
+            .map(type -> type.declaration().name().equals(other))
+            .orElseGet(() -> typesNamed(usual).findAny().isPresent() || isTableTaken());
     TypeSymbol home = written.orElseGet(this::scannedNeighbor);
-    Client client = client();
-    SchemaTools tools = new SchemaTools(module, stores.dialect());
     return Optional.of(
         new InboxClass(
-            written
-                .map(type -> type.declaration().name())
-                .orElse(nameOf(prefix, taken ? "KafkaRecordInbox" : "KafkaInbox")),
+            taken ? other : usual,
             written.isPresent(),
             written.map(type -> hasCalls(type, 3)).orElse(true),
             module.unit().main(),
             Folders.parent(home.file().path()),
             home.file().packageName(),
-            client,
+            client(),
             database
                 .filter(beans -> !beans.primary())
                 .map(beans -> beans.entityManagerFactory().orElse(beans.dataSource())),
-            tools.qualified(taken ? "kafka_record_inbox" : "kafka_inbox", database),
-            stores.dialect(),
-            tools.find(database, client != Client.JDBC && hibernateFinds(home))));
+            taken ? OTHER_TABLE : TABLE));
   }
 
   private JavaProject project() {
@@ -86,8 +84,22 @@ record InboxSetup(
             .anyMatch(artifact -> OTHER_TRANSACTIONS.stream().anyMatch(artifact::contains));
   }
 
-  private static String nameOf(List<String> prefix, String name) {
-    return prefix.stream().map(Words::capitalized).collect(Collectors.joining()) + name;
+  /**
+   * Returns the start of a class name for a database. It is in ASCII, since it also names a file.
+   */
+  private static String prefixOf(DatabaseBeans beans) {
+    String words =
+        Words.of(beans.dataSource()).stream()
+            .filter(word -> !PLAIN_WORDS.contains(word))
+            .map(Words::capitalized)
+            .collect(Collectors.joining());
+    String prefix =
+        Normalizer.normalize(words, Normalizer.Form.NFD)
+            .chars()
+            .filter(Character::isLetterOrDigit)
+            .mapToObj(each -> each < 0x80 ? Character.toString(each) : "U%04X".formatted(each))
+            .collect(Collectors.joining());
+    return !prefix.isEmpty() && Character.isDigit(prefix.charAt(0)) ? "Db" + prefix : prefix;
   }
 
   private Stream<TypeSymbol> typesNamed(String name) {
@@ -104,25 +116,28 @@ record InboxSetup(
         && !type.methods("runOnce", parameters).isEmpty();
   }
 
-  /** Returns whether something other than an inbox class has a table {@code kafka_inbox}. */
-  private boolean hasTable() {
-    return project().typesMentioning("runOnce").noneMatch(InboxSetup::isInbox)
-        && Stream.of(FileKind.SQL, FileKind.XML, FileKind.YAML, FileKind.JAVA)
-            .flatMap(
-                kind ->
-                    project()
-                        .sources()
-                        .containingAny(
-                            project().sources().files(kind), List.of("kafka_inbox", "KAFKA_INBOX"))
-                        .stream())
-            .findAny()
-            .isPresent();
+  /** Returns whether the usual table is something else's, or an inbox has the other one already. */
+  private boolean isTableTaken() {
+    List<SourceFile> usual = filesWith(TABLE);
+    return showInboxTable(filesWith(OTHER_TABLE)) || (!usual.isEmpty() && !showInboxTable(usual));
   }
 
-  /** Returns a class whose package the component scan covers. */
+  private boolean showInboxTable(List<SourceFile> files) {
+    return !project().sources().containingAny(files, List.of("stored_at_millis")).isEmpty();
+  }
+
+  private List<SourceFile> filesWith(String table) {
+    SourceTree sources = project().sources();
+    return Stream.of(FileKind.SQL, FileKind.XML, FileKind.YAML, FileKind.JAVA)
+        .flatMap(kind -> sources.containingAny(sources.files(kind), List.of(table)).stream())
+        .toList();
+  }
+
+  /** Returns a class whose package the component scan covers, if possible not one in a jar. */
   private TypeSymbol scannedNeighbor() {
-    return listener.declaration().annotations().stream()
-            .anyMatch(each -> STEREOTYPES.contains(each.simpleName()))
+    return Site.libraryOf(listener.file().path()).isEmpty()
+            && listener.declaration().annotations().stream()
+                .anyMatch(each -> STEREOTYPES.contains(each.simpleName()))
         ? listener
         : application().orElse(listener);
   }
@@ -149,15 +164,5 @@ record InboxSetup(
             && (project().usesPackage("javax.persistence")
                 || stores.boot().filter(version -> version.major() < 3).isPresent());
     return javax ? Client.JAVAX_PERSISTENCE : Client.JAKARTA_PERSISTENCE;
-  }
-
-  /** Returns whether Hibernate would create the table of an entity beside this class. */
-  private boolean hibernateFinds(TypeSymbol neighbor) {
-    String name = neighbor.file().packageName() + ".";
-    return stores.sets(LibraryName.SCHEMA_GENERATION_SETTING)
-        && !project().mentions("EntityScan", "LocalContainerEntityManagerFactoryBean")
-        && application()
-            .filter(main -> name.startsWith(main.file().packageName() + "."))
-            .isPresent();
   }
 }
