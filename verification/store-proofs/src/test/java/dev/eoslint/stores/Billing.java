@@ -1,7 +1,5 @@
 package dev.eoslint.stores;
 
-import static java.util.stream.Collectors.joining;
-
 import dev.eoslint.stores.Surroundings.Decision;
 import dev.eoslint.stores.Surroundings.Local;
 import dev.eoslint.stores.Surroundings.Second;
@@ -12,32 +10,38 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The classes of a generated service. Its listener debits an account, inserts a payment, and sends
  * 'paid' or 'declined'.
+ *
+ * @param audits whether the listener has the write that is added later
+ * @param pasted the snippets in it: that for the debit, and then that for the later write
  */
-record Billing(Surroundings choices) {
+record Billing(Surroundings choices, boolean audits, List<Snippet> pasted) {
 
-  private static final String REJECTED = "public class Rejected extends RuntimeException {}\n";
+  static final String LISTENER = "Billing.bill";
+  static final String SERVICE = "Cashier.charge";
 
-  /** Returns the classes by name, with this body of the listener. */
-  Map<String, String> classes(String body) {
-    Map<String, String> classes = new TreeMap<>();
-    classes.put("Billing", listener(body));
-    classes.put("Wiring", new Wiring(choices).source());
+  private static final String LOCK = "private final ReentrantLock lock = new ReentrantLock();\n\n";
+
+  /** Returns the classes by name. */
+  Map<String, String> classes() {
+    Map<String, String> classes = new TreeMap<>(new Wiring(choices).classes());
+    classes.put("Billing", listener());
     if (choices.transaction().hasService()) {
       classes.put("Cashier", cashier());
     }
     if (choices.decision() == Decision.REJECTION) {
-      classes.put("Rejected", REJECTED);
+      classes.put("Rejected", "public class Rejected extends RuntimeException {}\n");
     }
     boolean withId = choices.input().hasEventId();
-    classes.put(
-        "Order",
-        "public record Order(%sString account, long amount) {}\n"
-            .formatted(withId ? "String eventId, " : ""));
+    String order =
+        "public record Order(%sString account, long amount) {\n}\n"
+            .formatted(withId ? "String eventId, " : "");
+    String tenant = "String tenant() { return account.startsWith(\"a\") ? \"north\" : \"south\"; }";
+    classes.put("Order", choices.twist() == Twist.ROUTING ? Bean.withMember(order, tenant) : order);
     classes.put(
         "OrderDeserializer",
         """
@@ -49,22 +53,38 @@ record Billing(Surroundings choices) {
           }
         }
         """
-            .formatted(withId ? "fields[0], " : ""));
+            .formatted(withId ? "fields[0].isEmpty() ? null : fields[0], " : ""));
     return classes;
   }
 
-  /** Returns the source of a class with one more field or method. */
-  static String withMember(String source, String member) {
-    return source.substring(0, source.lastIndexOf('}')) + member.indent(2) + "}\n";
+  private String listener() {
+    List<String> fields = new ArrayList<>();
+    if (choices.transaction().hasService()) {
+      fields.add("Cashier cashier");
+    } else {
+      fields.addAll(workFields());
+    }
+    if (audits || choices.twist().writesInListener()) {
+      auditFields().stream().filter(field -> !fields.contains(field)).forEach(fields::add);
+    }
+    for (String name :
+        choices.second() == Second.SECOND_TEMPLATE
+            ? List.of("billingTemplate", "auditTemplate")
+            : List.of("kafka")) {
+      fields.add("KafkaTemplate<String, String> " + name);
+    }
+    String head =
+        "@KafkaListener(topics = \"orders\", groupId = \"billing\")\n"
+            + (choices.transaction().isOnListener() ? annotation() : "")
+            + (choices.visibility() == Visibility.PACKAGE
+                ? ""
+                : choices.visibility().name().toLowerCase(Locale.ROOT) + " ")
+            + "void bill(%s)".formatted(parameters(LISTENER, choices.input().parameter));
+    String body = forEachOrder(locals() + handling() + laterWrite());
+    return bean("Billing", fields, (locksInListener() ? LOCK : "") + method(head, body));
   }
 
-  /** Returns the body of the listener before its repair. */
-  String body() {
-    return forEachOrder(locals() + handling(UnaryOperator.identity()));
-  }
-
-  /** Returns the code in the listener's loop, if it gets a batch. */
-  String forEachOrder(String code) {
+  private String forEachOrder(String code) {
     if (!choices.input().isBatch()) {
       return code;
     }
@@ -75,13 +95,8 @@ record Billing(Surroundings choices) {
         + "}\n";
   }
 
-  /** Returns the variable that holds one record or payload. */
-  String element() {
-    return choices.input().hasRecord() ? "record" : "order";
-  }
-
   /** Returns the declarations that precede the work. */
-  String locals() {
+  private String locals() {
     return (choices.input().hasRecord() ? "Order order = record.value();\n" : "")
         + switch (choices.local()) {
           case NO_LOCAL -> "";
@@ -90,70 +105,32 @@ record Billing(Surroundings choices) {
         };
   }
 
-  /** Returns the checks, writes and sends, with the writes passed through {@code around}. */
-  String handling(UnaryOperator<String> around) {
-    if (choices.decision() == Decision.BRANCH && choices.transaction().hasService()) {
-      // Its one call both decides and writes, so that skipping it leaves the default.
-      String call = "charged[0] = " + cashierCall() + ";\n";
-      return around.apply(call).equals(call)
-          ? branches(cashierCall(), send("paid"), send("declined"))
-          : "boolean[] charged = {true};\n"
-              + around.apply(call)
-              + branches("charged[0]", send("paid"), send("declined"));
+  /** Returns the listener's checks, writes and sends for one order. */
+  private String handling() {
+    Work work =
+        choices.transaction().hasService()
+            ? serviceWork().calledBy("cashier.charge(order)")
+            : debit();
+    if (choices.twist() == Twist.TWO_TRANSACTIONS) {
+      work = work.followedBy("cashier.note(order);\n");
+    } else if (choices.twist().writesInListener()) {
+      work = work.followedBy(new Debit(choices).audit("paid"));
     }
-    return deciding(around, this::send);
+    work = guarded(work, LISTENER);
+    String code = work.then(send("paid"), send("declined"));
+    if (work.decision() == Decision.REJECTION) {
+      code = Work.catchingRejection(code, send("declined"));
+    }
+    return locksInListener() ? locked(code) : code;
   }
 
-  /** Returns the checks and writes, which end by returning "paid" or "declined". */
-  String returningOutcome() {
-    return deciding(UnaryOperator.identity(), "return \"%s\";\n"::formatted);
-  }
-
-  /** Returns the sends for the outcome in a variable. */
-  String sending(String outcome) {
-    return choices.decision() == Decision.ALWAYS_PAID
-        ? send("paid")
-        : branches(outcome + ".equals(\"paid\")", send("paid"), send("declined"));
-  }
-
-  /** Returns the checks and writes, which throw a rejection or return "paid". */
-  String throwingOrReturning() {
-    return throwing() + work() + "return \"paid\";\n";
-  }
-
-  /** Returns the code in a try block, after which a rejection is sent as 'declined'. */
-  String catchingAround(String code) {
-    return catching(code, send("declined"));
-  }
-
-  private String deciding(UnaryOperator<String> around, UnaryOperator<String> end) {
-    String paid = around.apply(work()) + end.apply("paid");
-    return switch (choices.decision()) {
-      case ALWAYS_PAID -> paid;
-      case BRANCH ->
-          choices.transaction().hasService()
-              ? branches(cashierCall(), end.apply("paid"), end.apply("declined"))
-              : branches(credit() + " >= order.amount()", paid, end.apply("declined"));
-      case REJECTION -> catching(throwing() + paid, end.apply("declined"));
-    };
-  }
-
-  private String work() {
-    return choices.transaction().hasService() ? cashierCall() + ";\n" : writes();
-  }
-
-  /** Returns the listener's check that throws a rejection, unless the service makes it. */
-  private String throwing() {
-    return choices.transaction().hasService() ? "" : refusal("throw new Rejected();");
-  }
-
-  private static String catching(String code, String handler) {
-    return "try {\n%s} catch (Rejected rejected) {\n%s}\n"
-        .formatted(code.indent(2), handler.indent(2));
-  }
-
-  private static String branches(String condition, String then, String otherwise) {
-    return "if (%s) {\n%s} else {\n%s}\n".formatted(condition, then.indent(2), otherwise.indent(2));
+  private String laterWrite() {
+    if (!audits) {
+      return "";
+    }
+    String write = new Debit(choices).audit("seen");
+    Work work = Work.of(Decision.ALWAYS_PAID, (paid, declined) -> write + paid);
+    return (pasted.size() > 1 ? pasted.get(1).around(work) : work).asBody();
   }
 
   private String send(String topic) {
@@ -167,116 +144,126 @@ record Billing(Surroundings choices) {
     return "%s.send(\"%s\", %s);\n".formatted(template, topic, arguments);
   }
 
-  private String cashierCall() {
-    return "cashier.charge(order)";
-  }
-
-  private String credit() {
-    return client().text("credit");
-  }
-
-  private String refusal(String statement) {
-    return "if (%s < order.amount()) {\n  %s\n}\n".formatted(credit(), statement);
-  }
-
-  private String writes() {
-    String terms =
-        choices.checked()
-            ? "String terms = Files.readString(Path.of(\"terms\", order.account()));\n"
-            : "";
-    String debit = client().text("debit").strip() + "\n";
-    String insert = client().text("insert").replace("TERMS", terms.isEmpty() ? "\"net\"" : "terms");
-    return choices.transaction() == Transaction.OTHER_THREAD
-        ? terms
-            + "CompletableFuture.runAsync(() -> {\n"
-            + (debit + insert).indent(2)
-            + "}).join();\n"
-        : debit + terms + insert + "\n";
-  }
-
-  private String listener(String body) {
-    List<String> fields =
-        new ArrayList<>(
-            choices.transaction().hasService() ? List.of("Cashier cashier") : clientFields());
-    for (String name :
-        choices.second() == Second.SECOND_TEMPLATE
-            ? List.of("billingTemplate", "auditTemplate")
-            : List.of("kafka")) {
-      fields.add("KafkaTemplate<String, String> " + name);
-    }
-    return bean(
-        "Billing",
-        fields,
-        "@KafkaListener(topics = \"orders\", groupId = \"billing\")\n"
-            + (choices.transaction().isOnListener() ? annotation() : "")
-            + (choices.visibility() == Visibility.PACKAGE
-                ? ""
-                : choices.visibility().name().toLowerCase(Locale.ROOT) + " ")
-            + "void bill(%s)".formatted(choices.input().parameter),
-        body);
-  }
-
   private String cashier() {
-    boolean answers = choices.decision() == Decision.BRANCH;
-    return bean(
-        "Cashier",
-        clientFields(),
-        annotation() + "public %s charge(Order order)".formatted(answers ? "boolean" : "void"),
-        switch (choices.decision()) {
-          case ALWAYS_PAID -> writes();
-          case BRANCH -> refusal("return false;") + writes() + "return true;\n";
-          case REJECTION -> refusal("throw new Rejected();") + writes();
-        });
+    Work work = serviceWork();
+    String head =
+        "%spublic %s%s charge(%s)"
+            .formatted(
+                annotation(),
+                choices.twist().isSynchronized() ? "synchronized " : "",
+                work.decision() == Decision.BRANCH ? "boolean" : "void",
+                parameters(SERVICE, "Order order"));
+    String body = work.asBody();
+    if (choices.twist() == Twist.ROUTING) {
+      body =
+          Work.between("Tenants.CURRENT.set(order.tenant());", body, "Tenants.CURRENT.remove();");
+    }
+    String members =
+        choices.twist().hasLock() && !locksInListener()
+            ? LOCK + method(head, locked(body))
+            : method(head, body);
+    if (choices.twist() == Twist.TWO_TRANSACTIONS) {
+      members +=
+          "\n%spublic void note(Order order) {\n%s}\n"
+              .formatted(annotation(), new Debit(choices).audit("paid").indent(2));
+    }
+    return bean("Cashier", workFields(), members);
+  }
+
+  private Work serviceWork() {
+    return guarded(debit(), SERVICE);
+  }
+
+  /** Returns the debit, in its template if it has one. */
+  private Work debit() {
+    Work debit = new Debit(choices);
+    return choices.transaction().hasTemplate() ? debit.inTemplate() : debit;
+  }
+
+  /** Returns the work in the first snippet, if that is for this method. */
+  private Work guarded(Work work, String method) {
+    return !pasted.isEmpty() && pasted.get(0).method().equals(method)
+        ? pasted.get(0).around(work)
+        : work;
+  }
+
+  /** Returns whether the listener has the lock, which it takes around a service's annotation. */
+  private boolean locksInListener() {
+    return choices.twist() == Twist.LOCK_AROUND_TRANSACTION
+        && choices.transaction() != Transaction.SERVICE_TEMPLATE;
+  }
+
+  private static String locked(String code) {
+    return Work.between("lock.lock();", code, "lock.unlock();");
   }
 
   private String annotation() {
-    return switch (choices.transaction()) {
-      case UNANNOTATED, PLAIN_SERVICE, OTHER_THREAD -> "";
-      case SPRING, JTA, SERVICE -> "@Transactional\n";
-      case SPRING_WITH_NAME, SERVICE_WITH_NAME ->
-          "@Transactional(\"%s\")\n".formatted(new Wiring(choices).manager());
-      case REQUIRES_NEW -> "@Transactional(propagation = Propagation.REQUIRES_NEW)\n";
-    };
+    Transaction transaction = choices.transaction();
+    if (!transaction.isAnnotated()) {
+      return "";
+    }
+    List<String> attributes = new ArrayList<>();
+    if (transaction == Transaction.REQUIRES_NEW) {
+      attributes.add("propagation = Propagation.REQUIRES_NEW");
+    } else if (choices.twist() == Twist.SERIALIZABLE) {
+      attributes.add("isolation = Isolation.SERIALIZABLE");
+    } else if (choices.twist() == Twist.NO_ROLLBACK_FOR) {
+      attributes.add("noRollbackFor = Rejected.class");
+    }
+    if (transaction.namesManager()) {
+      String name = '"' + new Wiring(choices).manager() + '"';
+      attributes.add(0, attributes.isEmpty() ? name : "value = " + name);
+    }
+    return attributes.isEmpty()
+        ? "@Transactional\n"
+        : "@Transactional(%s)\n".formatted(String.join(", ", attributes));
+  }
+
+  private String parameters(String method, String own) {
+    return String.join(
+        ", ",
+        Stream.concat(
+                Stream.of(own),
+                pasted.stream().flatMap(snippet -> snippet.addedParameter(method).stream()))
+            .toList());
+  }
+
+  private String method(String head, String body) {
+    return "%s%s {\n%s}\n"
+        .formatted(head, choices.checked() ? " throws IOException" : "", body.indent(2));
+  }
+
+  private String bean(String name, List<String> fields, String members) {
+    String source = Bean.source(name, fields, members);
+    for (Snippet snippet : pasted) {
+      for (String field : snippet.fieldsOf(name)) {
+        source = Bean.withMember(source, field);
+      }
+    }
+    return source;
+  }
+
+  /** Returns the fields of the bean that makes the debit. */
+  private List<String> workFields() {
+    List<String> fields = new ArrayList<>(clientFields());
+    if (choices.transaction().hasTemplate()) {
+      fields.add("TransactionTemplate transactions");
+    }
+    if (List.of(Twist.TWO_TRANSACTIONS, Twist.NO_ROLLBACK_FOR, Twist.WRITE_BEFORE_REJECTION)
+        .contains(choices.twist())) {
+      auditFields().stream().filter(field -> !fields.contains(field)).forEach(fields::add);
+    }
+    return fields;
+  }
+
+  private List<String> auditFields() {
+    String own = client().text("auditField");
+    return own.isEmpty() ? clientFields() : List.of(own);
   }
 
   private List<String> clientFields() {
     String qualified = choices.hasSecondDatabase() ? client().text("ledgerField") : "";
     return List.of((qualified.isEmpty() ? client().text("field") : qualified).split(", ", 0));
-  }
-
-  /** Returns a bean with one method. The constructor sets all fields but an entity manager. */
-  private String bean(String name, List<String> fields, String head, String body) {
-    List<String> parameters =
-        fields.stream().filter(field -> !field.startsWith("@PersistenceContext")).toList();
-    return """
-        @Component
-        public class %1$s {
-        %2$s
-          public %1$s(%3$s) {
-        %4$s  }
-
-          %5$s%6$s {
-        %7$s  }
-        }
-        """
-        .formatted(
-            name,
-            fields.stream()
-                .map(
-                    field ->
-                        parameters.contains(field)
-                            ? "private final " + field.replaceFirst("@\\S+ ", "")
-                            : field)
-                .map("  %s;\n"::formatted)
-                .collect(joining()),
-            String.join(", ", parameters),
-            parameters.stream()
-                .map(field -> field.substring(field.lastIndexOf(' ') + 1))
-                .map("    this.%1$s = %1$s;\n"::formatted)
-                .collect(joining()),
-            head.indent(2).strip(),
-            choices.checked() ? " throws IOException" : "",
-            body.indent(4));
   }
 
   private Parts client() {

@@ -75,7 +75,7 @@ interface Contents {
       source.destroy();
     }
 
-    private List<String> names() {
+    List<String> names() {
       return jdbc()
           .queryForList(
               "SELECT table_name FROM information_schema.tables WHERE table_schema = ?",
@@ -83,7 +83,7 @@ interface Contents {
               schema);
     }
 
-    private JdbcTemplate jdbc() {
+    JdbcTemplate jdbc() {
       return new JdbcTemplate(source);
     }
   }

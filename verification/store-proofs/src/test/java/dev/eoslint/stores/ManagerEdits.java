@@ -14,7 +14,7 @@ record ManagerEdits(Wiring wiring) {
       edited = edited.replaceFirst("@Bean (\\w+ " + wiring.manager() + "\\()", "@Bean @Primary $1");
     }
     if (fix.contains("bean named transactionManager") && !edited.contains(" transactionManager(")) {
-      edited = Billing.withMember(edited, wiring.primaryManager());
+      edited = Bean.withMember(edited, wiring.primaryManager());
     }
     return edited;
   }

@@ -3,20 +3,15 @@ package dev.eoslint.stores;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.eoslint.stores.Surroundings.Decision;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.EnumSet;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 
 /**
  * Compiles and runs generated services of one version of Boot, one at a time. The resource {@code
@@ -24,17 +19,8 @@ import java.util.TreeMap;
  */
 final class ServiceHost {
 
-  /** Ann's two orders need two ids, and Bob's is more than his credit. */
-  private static final List<String> ORDERS =
-      List.of("e1,ann,60", "e2,bob,60", "e3,cat,60", "e4,ann,30");
-
-  private static final Map<String, Long> CREDITS = Map.of("ann", 100L, "bob", 10L, "cat", 100L);
-
-  /** The account whose order fails in the work. */
-  private static final String UNLUCKY = "cat";
-
   private final Servers servers = new Servers();
-  private final Set<Server> withOtherDatabase = EnumSet.noneOf(Server.class);
+  private final Map<Server, Databases> databases = new EnumMap<>(Server.class);
   private final Libraries libraries;
   private final Path folder;
   private final Process process;
@@ -50,6 +36,22 @@ final class ServiceHost {
 
     /** The first commit of each offset fails, after the database has committed. */
     FAILED_COMMIT
+  }
+
+  /** A step that has no result to compare. */
+  static final class Broken extends Exception {
+    private static final long serialVersionUID = 1;
+
+    private final String step;
+
+    Broken(String step, String message) {
+      super(message);
+      this.step = step;
+    }
+
+    String step() {
+      return step;
+    }
   }
 
   ServiceHost(List<Project> projects, Path folder) throws IOException, InterruptedException {
@@ -80,27 +82,22 @@ final class ServiceHost {
 
   /** Drops the tables of the last service. */
   void clear(Server server) throws IOException, InterruptedException {
-    Contents store = servers.running(server).contents();
-    store.clear();
-    if (withOtherDatabase.add(server)) {
-      store.execute("CREATE DATABASE " + Wiring.OTHER_DATABASE);
+    if (!databases.containsKey(server)) {
+      databases.put(server, new Databases(server, servers.running(server)));
     }
+    databases.get(server).clear();
   }
 
-  /**
-   * Compiles and starts a service, and runs it with each fault. Returns how each step that went
-   * wrong differs from what the service is meant to do.
-   */
-  Map<String, String> deviations(Surroundings choices, Project project, Fault... faults)
-      throws IOException, InterruptedException {
+  /** Compiles and starts a service. */
+  Started start(Surroundings choices, Project project)
+      throws IOException, InterruptedException, Broken {
     String jars = libraries.of(project);
     Path root = project.root().toAbsolutePath();
     String errors = libraries.compile(root.resolve("src"), jars, root.resolve("target/classes"));
     if (!errors.isEmpty()) {
-      return Map.of("COMPILE", errors.replace(root.toString(), "").replaceAll("\\s+", " "));
+      throw new Broken("COMPILE", errors.replace(root.toString(), "").replaceAll("\\s+", " "));
     }
     RunningServer server = servers.running(choices.server());
-    Map<String, String> deviations = new TreeMap<>();
     String started =
         ask(
             "START",
@@ -115,97 +112,105 @@ final class ServiceHost {
             "--ledger.db.minimum-idle=0",
             "--spring.main.banner-mode=off",
             "--logging.level.root=error");
-    if (started.equals("STARTED")) {
-      for (Fault fault : faults) {
-        run(choices, server.contents(), fault)
-            .ifPresent(deviation -> deviations.put(fault.name(), deviation));
-      }
-    } else {
-      deviations.put("START", started);
+    Started service = new Started(choices);
+    if (!started.equals("STARTED")) {
+      service.close();
+      throw new Broken("START", started);
     }
-    assertThat(ask("STOP")).isEqualTo("STOPPED");
-    return deviations;
+    return service;
   }
 
   void stop() throws IOException, InterruptedException {
     process.destroyForcibly().waitFor();
+    databases.values().forEach(Databases::close);
     servers.stop();
   }
 
-  private Optional<String> run(Surroundings choices, Contents store, Fault fault)
-      throws IOException {
-    fill(store);
-    Path terms = folder.resolve("terms").resolve(UNLUCKY);
-    if (fault == Fault.FAILED_WORK) {
-      if (choices.checked()) {
-        Files.delete(terms);
-      } else {
-        store.execute("DELETE FROM customers WHERE id = '%s'".formatted(UNLUCKY));
-      }
+  /** A service whose context serves several runs. Each begins with fresh accounts. */
+  final class Started implements AutoCloseable {
+    private final Surroundings choices;
+    private final Databases store;
+
+    private Started(Surroundings choices) {
+      this.choices = choices;
+      store = databases.get(choices.server());
     }
-    boolean failed = false;
-    String answer =
-        ask("RUN", String.valueOf(fault == Fault.FAILED_COMMIT), String.join("\t", ORDERS));
-    for (; answer.equals("ABORTED") || answer.equals("COMMIT FAILED"); answer = ask("GO ON")) {
-      if (fault == Fault.FAILED_WORK && !failed) {
-        if (choices.checked()) {
-          Files.writeString(terms, "net");
-        } else {
-          store.execute("INSERT INTO customers VALUES ('%s')".formatted(UNLUCKY));
+
+    /** Runs it with one consumer. A transaction must fail if and only if there is a fault. */
+    Result run(Orders orders, Fault fault) throws IOException, Broken {
+      fill();
+      if (fault == Fault.FAILED_WORK) {
+        breakWork();
+      }
+      boolean failed = false;
+      String answer = deliver(orders, 1, fault == Fault.FAILED_COMMIT);
+      for (; answer.equals("ABORTED") || answer.equals("COMMIT FAILED"); answer = ask("GO ON")) {
+        if (fault == Fault.FAILED_WORK && !failed) {
+          mendWork();
         }
+        failed = true;
       }
-      failed = true;
+      Result result = resultOf(answer);
+      if (failed == (fault == Fault.NO_FAILURE)) {
+        throw new Broken(
+            fault.name(),
+            (failed ? "a transaction was aborted: " : "no transaction failed: ") + result);
+      }
+      return result;
     }
-    List<String> end = new ArrayList<>(List.of(answer));
-    store.read().stream()
-        .filter(row -> row.startsWith("accounts") || row.startsWith("payments"))
-        .map(SharedService::masked)
-        .sorted()
-        .forEach(end::add);
-    if (!end.equals(intendedEnd(choices))) {
-      return Optional.of(end.toString());
-    }
-    return failed == (fault != Fault.NO_FAILURE)
-        ? Optional.empty()
-        : Optional.of(failed ? "a transaction was aborted" : "no transaction failed");
-  }
 
-  /** Empties the tables, also any that a repair has added, and opens the accounts. */
-  private void fill(Contents store) throws IOException {
-    store.execute("DELETE FROM payments");
-    store.read().stream()
-        .map(row -> row.substring(0, row.indexOf('{')))
-        .distinct()
-        .filter(table -> !table.matches("(?i)flyway_schema_history|databasechangelog.*"))
-        .forEach(table -> store.execute("DELETE FROM " + table));
-    Path terms = Files.createDirectories(folder.resolve("terms"));
-    for (Map.Entry<String, Long> account : CREDITS.entrySet()) {
-      String name = account.getKey();
-      store.execute("INSERT INTO accounts VALUES ('%s', %s)".formatted(name, account.getValue()));
-      store.execute("INSERT INTO customers VALUES ('%s')".formatted(name));
-      Files.writeString(terms.resolve(name), "net");
+    /** Runs it with three consumers in step, whose containers retry any conflict. */
+    Result runThreeConsumers(Orders orders) throws IOException {
+      fill();
+      return resultOf(deliver(orders, 3, /* failsCommits= */ false)).unordered();
     }
-  }
 
-  /** Returns the committed offset and records, and the rows, if each order is handled once. */
-  private static List<String> intendedEnd(Surroundings choices) {
-    Map<String, Long> credits = new TreeMap<>(CREDITS);
-    List<String> sent = new ArrayList<>();
-    List<String> end = new ArrayList<>();
-    for (String order : ORDERS) {
-      String account = order.split(",", 0)[1];
-      long amount = Long.parseLong(order.split(",", 0)[2]);
-      boolean paid = choices.decision() == Decision.ALWAYS_PAID || credits.get(account) >= amount;
-      sent.add("%s:%s:amount %s".formatted(paid ? "paid" : "declined", account, amount));
-      if (paid) {
-        credits.merge(account, -amount, Long::sum);
-        end.add("payments{*, account=%s, amount=%s, terms=net}".formatted(account, amount));
+    @Override
+    public void close() throws IOException {
+      assertThat(ask("STOP")).isEqualTo("STOPPED");
+    }
+
+    private void fill() throws IOException {
+      store.fill();
+      for (String account : Orders.CREDITS.keySet()) {
+        Files.writeString(termsOf(account), "net");
       }
     }
-    credits.forEach((name, left) -> end.add("accounts{id=%s, credit=%s}".formatted(name, left)));
-    end.sort(null);
-    end.add(0, "offset " + ORDERS.size() + " " + sent);
-    return end;
+
+    private void breakWork() throws IOException {
+      if (choices.checked()) {
+        Files.delete(termsOf(Orders.UNLUCKY));
+      } else {
+        store.execute("DELETE FROM customers WHERE id = '%s'".formatted(Orders.UNLUCKY));
+      }
+    }
+
+    private void mendWork() throws IOException {
+      if (choices.checked()) {
+        Files.writeString(termsOf(Orders.UNLUCKY), "net");
+      } else {
+        store.execute("INSERT INTO customers VALUES ('%s')".formatted(Orders.UNLUCKY));
+      }
+    }
+
+    private Path termsOf(String account) throws IOException {
+      return Files.createDirectories(folder.resolve("terms")).resolve(account);
+    }
+
+    private String deliver(Orders orders, int consumers, boolean failsCommits) throws IOException {
+      return ask(
+          "RUN",
+          String.valueOf(consumers),
+          String.valueOf(failsCommits),
+          String.join("\t", orders.values()));
+    }
+
+    private Result resultOf(String answer) {
+      List<String> words = List.of(answer.split("\t", 0));
+      assertThat(words.get(0)).as("the answer for %s", choices).containsOnlyDigits();
+      return new Result(
+          Integer.parseInt(words.get(0)), words.subList(1, words.size()), store.rows());
+    }
   }
 
   private String ask(String... words) throws IOException {

@@ -1,10 +1,11 @@
 package dev.eoslint.stores;
 
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Random;
 import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
  * all.
  *
  * @param checked whether code between the two writes throws a checked exception
+ * @param laterWrite whether the listener gets one more write after its repair
  */
 record Surroundings(
     String boot,
@@ -28,7 +30,10 @@ record Surroundings(
     Local local,
     Second second,
     SchemaTool schemaTool,
-    Reader reader) {
+    Reader reader,
+    Ids ids,
+    boolean laterWrite,
+    Twist twist) {
 
   /** What writes to the database. Each has an entry in {@code clients.yml}. */
   enum Client {
@@ -42,6 +47,11 @@ record Surroundings(
 
     boolean isJpa() {
       return this == DATA_JPA || this == ENTITY_MANAGER;
+    }
+
+    /** Returns whether its usual debit is one statement, which loses no concurrent update. */
+    boolean debitsAtomically() {
+      return !isJpa() && this != DATA_JDBC;
     }
 
     boolean injectsManager() {
@@ -79,15 +89,17 @@ record Surroundings(
     PRIVATE
   }
 
-  /** Where the writes run, and under which {@code @Transactional}. */
+  /** Where the writes run, and under which {@code @Transactional} or template. */
   enum Transaction {
     UNANNOTATED,
     SPRING,
     SPRING_WITH_NAME,
     JTA,
+    TEMPLATE,
     PLAIN_SERVICE,
     SERVICE,
     SERVICE_WITH_NAME,
+    SERVICE_TEMPLATE,
     REQUIRES_NEW,
     OTHER_THREAD;
 
@@ -100,12 +112,15 @@ record Surroundings(
     }
 
     boolean hasService() {
-      return this != UNANNOTATED && !isOnListener();
+      return this != UNANNOTATED && this != TEMPLATE && !isOnListener();
     }
 
-    /** Returns whether the writes cannot join a transaction that the listener opens. */
-    boolean escapes() {
-      return this == REQUIRES_NEW || this == OTHER_THREAD;
+    boolean hasTemplate() {
+      return this == TEMPLATE || this == SERVICE_TEMPLATE;
+    }
+
+    boolean isAnnotated() {
+      return isOnListener() || namesManager() || this == SERVICE || this == REQUIRES_NEW;
     }
   }
 
@@ -164,7 +179,8 @@ record Surroundings(
     SCHEMA_SQL,
     FLYWAY,
     LIQUIBASE_YAML,
-    LIQUIBASE_XML
+    LIQUIBASE_XML,
+    HIBERNATE
   }
 
   /** Which findings the user acts on. */
@@ -173,18 +189,30 @@ record Surroundings(
     FOLLOWS_INFOS
   }
 
-  /** Returns different services. Every thirtieth has writes that escape the listener. */
+  /** What the records have as their {@code eventId}. */
+  enum Ids {
+    UNIQUE_IDS,
+    SHARED_IDS,
+    NULL_IDS
+  }
+
+  /** Returns different services. */
   static List<Surroundings> random(long seed, int count) {
-    RandomGenerator random = new SplittableRandom(seed);
+    Random random = new Random(seed);
+    List<Twist> twists = new ArrayList<>();
+    while (twists.size() < count) {
+      twists.addAll(Twist.deck(random));
+    }
     Set<Surroundings> all = new LinkedHashSet<>();
     while (all.size() < count) {
-      boolean escapes = all.size() % 30 == 29;
       // These are drawn once, since the others' limits would make some of their values rare.
+      Twist twist = twists.get(all.size());
       String boot = Combination.BOOT_VERSIONS.get(all.size() % 2);
       Client client = any(random, Client.values());
-      if (client != Client.JDBC_CLIENT || !boot.startsWith("2.")) {
-        Stream.generate(() -> draw(random, boot, client))
-            .filter(each -> each.transaction.escapes() == escapes && each.canWork())
+      boolean laterWrite = twist == Twist.NO_TWIST && random.nextInt(8) == 0;
+      if (twist.suits(client) && (client != Client.JDBC_CLIENT || !boot.startsWith("2."))) {
+        Stream.generate(() -> draw(random, boot, client, laterWrite, twist))
+            .filter(each -> twist.suits(each) && each.canWork())
             .findFirst()
             .ifPresent(all::add);
       }
@@ -192,7 +220,9 @@ record Surroundings(
     return List.copyOf(all);
   }
 
-  private static Surroundings draw(RandomGenerator random, String boot, Client client) {
+  private static Surroundings draw(
+      RandomGenerator random, String boot, Client client, boolean laterWrite, Twist twist) {
+    Input input = any(random, Input.values());
     return new Surroundings(
         boot,
         random.nextBoolean() ? Server.POSTGRESQL : Server.MYSQL,
@@ -202,11 +232,14 @@ record Surroundings(
         any(random, Transaction.values()),
         random.nextBoolean(),
         any(random, Decision.values()),
-        any(random, Input.values()),
+        input,
         any(random, Local.values()),
         random.nextBoolean() ? Second.NO_SECOND : any(random, Second.values()),
         any(random, SchemaTool.values()),
-        any(random, Reader.values()));
+        any(random, Reader.values()),
+        input.hasEventId() && random.nextInt(4) == 0 ? any(random, Ids.values()) : Ids.UNIQUE_IDS,
+        laterWrite,
+        twist);
   }
 
   private static <T> T any(RandomGenerator random, T[] choices) {
@@ -222,8 +255,17 @@ record Surroundings(
     if (transaction.namesManager() && !managers.hasDatabase()) {
       return false;
     }
+    if (transaction.hasTemplate() && (checked || !managers.hasPrimary() || hasSecondDatabase())) {
+      // A callback throws no checked exception, and Boot's template takes the primary manager.
+      return false;
+    }
+    if (schemaTool == SchemaTool.HIBERNATE && (!client.isJpa() || hasSecondDatabase())) {
+      return false;
+    }
     if (client == Client.ENTITY_MANAGER) {
-      return isTransactional() && (!hasSecondDatabase() || transaction.namesManager());
+      return isTransactional()
+          && (!laterWrite || transaction.isOnListener())
+          && (!hasSecondDatabase() || transaction.namesManager());
     }
     // Repositories on a second database name their manager.
     return !hasSecondDatabase()
@@ -231,11 +273,11 @@ record Surroundings(
         || (client != Client.DATA_JPA && client != Client.DATA_JDBC);
   }
 
-  /** Returns whether Spring applies a {@code @Transactional} around the writes. */
-  private boolean isTransactional() {
+  /** Returns whether Spring opens a transaction around the debit and the payment. */
+  boolean isTransactional() {
     return switch (transaction) {
       case UNANNOTATED, PLAIN_SERVICE, OTHER_THREAD -> false;
-      case SERVICE, SERVICE_WITH_NAME, REQUIRES_NEW -> true;
+      case TEMPLATE, SERVICE, SERVICE_WITH_NAME, SERVICE_TEMPLATE, REQUIRES_NEW -> true;
       case SPRING, SPRING_WITH_NAME, JTA -> visibility == Visibility.PUBLIC || !isOldBoot();
     };
   }
@@ -243,6 +285,11 @@ record Surroundings(
   /** Returns whether a missing or ambiguous manager can keep it from working before its repair. */
   boolean mayLackManager() {
     return !managers.hasPrimary() && (isTransactional() || client.injectsManager());
+  }
+
+  /** Returns whether several consumers can work on one account without losing an update. */
+  boolean sharesAccounts() {
+    return client.debitsAtomically() || twist.isolates();
   }
 
   boolean isOldBoot() {
@@ -268,7 +315,10 @@ record Surroundings(
             local,
             second,
             schemaTool,
-            reader)
+            reader,
+            ids,
+            laterWrite ? "later-write" : "no-later-write",
+            twist)
         .map(choice -> choice.toString().toLowerCase(Locale.ROOT).replace('_', '-'))
         .collect(Collectors.joining("/"));
   }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -37,7 +38,7 @@ final class SurroundingsTest {
 
   @Test
   @Tag("slow")
-  void repairedServicesSurviveFailures()
+  void repairedServicesKeepTheirBehaviorAndSurviveFailures()
       throws IOException, InterruptedException, ExecutionException {
     List<Trial> trials =
         generate(
@@ -104,7 +105,8 @@ final class SurroundingsTest {
     }
     System.out.printf(
         "Of %s services, %s failed before their repair, and %s are given code. Of these, %s pass every step.%n"
-            + "Faults by step: %s%nWithout code: %s%n",
+            + "Faults by step: %s%nFaulty by twist: %s%nWithout code by twist: %s%n"
+            + "Without code: %s%n",
         trials.size(),
         trials.stream().filter(trial -> !trial.workedBefore()).count(),
         trials.size() - withoutCode.size(),
@@ -112,6 +114,8 @@ final class SurroundingsTest {
         faulty.stream()
             .flatMap(trial -> trial.faults().keySet().stream())
             .collect(groupingBy(step -> step, TreeMap::new, counting())),
+        byTwist(faulty),
+        byTwist(withoutCode),
         withoutCode);
     assertSoftly(
         all -> {
@@ -119,7 +123,12 @@ final class SurroundingsTest {
           all.assertThat(faulty).as("services with a fault").isEmpty();
           all.assertThat(withoutCode.size())
               .as("services without code")
-              .isLessThanOrEqualTo(trials.size() / 10);
+              .isLessThanOrEqualTo(trials.size() / 5);
         });
+  }
+
+  private static Map<Twist, Long> byTwist(List<Trial> trials) {
+    return trials.stream()
+        .collect(groupingBy(trial -> trial.choices().twist(), TreeMap::new, counting()));
   }
 }

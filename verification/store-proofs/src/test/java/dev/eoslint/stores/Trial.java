@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -16,16 +17,21 @@ final class Trial {
 
   private final Surroundings choices;
   private final Project project;
+  private final Repair repair;
   private final Map<String, String> faults = new TreeMap<>();
   private boolean workedBefore = true;
   private boolean givenCode;
 
+  /** What the original does without failures, with one consumer and with three. */
+  private record Behavior(Result alone, Result together) {}
+
+  /** Writes the service as its first build sees it. */
   Trial(Surroundings choices, Path root) throws IOException {
     this.choices = choices;
     Wiring wiring = new Wiring(choices);
-    Billing billing = new Billing(choices);
     project = wiring.project(root);
-    project.write(billing.classes(billing.body()));
+    repair = new Repair(choices, project);
+    repair.write(/* laterWrite= */ false);
     wiring.writeSchema(project.resources());
   }
 
@@ -46,60 +52,131 @@ final class Trial {
     return workedBefore;
   }
 
-  /** Returns whether the repeated write got code as its cure. */
+  /** Returns whether each repeated write got code as its cure. */
   boolean givenCode() {
     return givenCode;
   }
 
   /** Runs the service before and after its repair, on the same database as in an upgrade. */
   void run(ServiceHost host) throws IOException, InterruptedException {
+    Gate first = Gate.on(project.root(), "first-build");
     host.clear(choices.server());
-    Map<String, String> before =
-        host.deviations(choices, project, Fault.NO_FAILURE, Fault.FAILED_COMMIT);
-    workedBefore = Set.of(Fault.FAILED_COMMIT.name()).containsAll(before.keySet());
-    if (before.isEmpty()) {
-      faults.put("ORIGINAL", "a failed commit does it no harm");
-    } else if (!workedBefore && (before.containsKey("COMPILE") || !choices.mayLackManager())) {
-      faults.put("ORIGINAL", before.toString());
+    Optional<Behavior> original = runOriginal(host);
+    repair.followOnBeans(first);
+    if (original.isEmpty() && choices.mayLackManager()) {
+      // It has no behavior to keep until it gets its manager.
+      workedBefore = false;
+      faults.remove("ORIGINAL");
+      original = runOriginal(host);
     }
-    repair();
-    if (givenCode && !faults.containsKey("PASTE")) {
-      faults.putAll(host.deviations(choices, project, Fault.values()));
+    repair(first);
+    if (original.isPresent() && givenCode && !faults.containsKey("PASTE")) {
+      runRepaired(host, original.get());
     }
   }
 
   /** Lints the service, follows what is printed, and lints it again. */
   void repair() throws IOException {
     Gate first = Gate.on(project.root(), "first-build");
-    if (first.green()) {
-      faults.put("FIRST_BUILD", "it is green");
-      return;
+    repair.followOnBeans(first);
+    repair(first);
+  }
+
+  private void repair(Gate first) throws IOException {
+    repair.write(/* laterWrite= */ false);
+    if (follow(first, "FIRST_BUILD", /* laterWrite= */ false)) {
+      expectGreen(first, "second-build");
+      if (choices.laterWrite()) {
+        repair.write(/* laterWrite= */ true);
+        if (follow(Gate.on(project.root(), "later-build"), "LATER_BUILD", /* laterWrite= */ true)) {
+          expectGreen(first, "last-build");
+        }
+      }
     }
-    Repair repair = new Repair(choices, project, first);
-    givenCode = repair.hasCodeForWrite();
-    if (!givenCode) {
-      return;
+  }
+
+  /** Pastes the call that a red build prints, and returns whether that was possible. */
+  private boolean follow(Gate build, String step, boolean laterWrite) throws IOException {
+    if (build.green()) {
+      faults.put(step, "it is green");
+      return false;
     }
     try {
-      repair.apply();
+      givenCode = repair.followOnWrites(build);
     } catch (Repair.Unclear unclear) {
+      givenCode = true;
       faults.put("PASTE", unclear.getMessage());
-      return;
+      return false;
     }
-    Gate second = Gate.on(project.root(), "second-build");
-    if (!second.green()) {
-      Stream<String> red = second.findings().stream().filter(Gate::fails).map(Trial::headline);
-      faults.put(
-          "SECOND_BUILD", Stream.concat(red, second.unchecked().stream()).toList().toString());
+    repair.write(laterWrite);
+    return givenCode;
+  }
+
+  private void expectGreen(Gate first, String name) throws IOException {
+    Gate build = Gate.on(project.root(), name);
+    if (!build.green()) {
+      Stream<String> red = build.findings().stream().filter(Gate::fails).map(Trial::headline);
+      faults.put("STILL_RED", Stream.concat(red, build.unchecked().stream()).toList().toString());
     }
     Set<String> told = first.findings().stream().map(Trial::kind).collect(toSet());
     List<String> untold =
-        second.findings().stream()
+        build.findings().stream()
             .filter(finding -> !told.contains(kind(finding)))
             .map(Trial::headline)
             .toList();
     if (!untold.isEmpty()) {
       faults.put("NEW_FINDING", untold.toString());
+    }
+  }
+
+  /** Returns what the service does without an inbox, unless it is no fair original. */
+  private Optional<Behavior> runOriginal(ServiceHost host)
+      throws IOException, InterruptedException {
+    repair.write(choices.laterWrite());
+    try (ServiceHost.Started service = host.start(choices, project)) {
+      Orders few = Orders.few(choices);
+      Result alone = service.run(few, Fault.NO_FAILURE);
+      if (!few.areHandledIn(alone)) {
+        return unfair("it does not work: " + alone);
+      }
+      if (service.run(few, Fault.FAILED_COMMIT).equals(alone)) {
+        return unfair("a failed commit does it no harm");
+      }
+      Result inTurn = service.run(Orders.many(choices), Fault.NO_FAILURE).unordered();
+      Result together = service.runThreeConsumers(Orders.many(choices));
+      return together.equals(inTurn)
+          ? Optional.of(new Behavior(alone, together))
+          : unfair("with three consumers, it " + together.differenceFrom(inTurn));
+    } catch (ServiceHost.Broken broken) {
+      return unfair(broken.step() + " " + broken.getMessage());
+    }
+  }
+
+  private Optional<Behavior> unfair(String reason) {
+    faults.put("ORIGINAL", reason);
+    return Optional.empty();
+  }
+
+  private void runRepaired(ServiceHost host, Behavior original)
+      throws IOException, InterruptedException {
+    try (ServiceHost.Started service = host.start(choices, project)) {
+      for (Fault fault : Fault.values()) {
+        try {
+          compare(fault.name(), service.run(Orders.few(choices), fault), original.alone());
+        } catch (ServiceHost.Broken broken) {
+          faults.put(broken.step(), broken.getMessage());
+        }
+      }
+      compare(
+          "THREE_CONSUMERS", service.runThreeConsumers(Orders.many(choices)), original.together());
+    } catch (ServiceHost.Broken broken) {
+      faults.put(broken.step(), broken.getMessage());
+    }
+  }
+
+  private void compare(String step, Result repaired, Result original) {
+    if (!repaired.equals(original)) {
+      faults.put(step, "it " + repaired.differenceFrom(original));
     }
   }
 

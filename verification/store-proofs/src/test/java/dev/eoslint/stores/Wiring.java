@@ -9,11 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** The dependencies, settings, beans and migrations of a generated service. */
 record Wiring(Surroundings choices) {
 
-  /** The database beside the one that is written to, if there are two. It stays empty. */
+  /** A second database on the server. Only a tenant's rows belong in it. */
   static final String OTHER_DATABASE = "shop";
 
   private static final Parts CLIENTS =
@@ -23,12 +24,18 @@ record Wiring(Surroundings choices) {
     return CLIENTS.under(choices.client().name().toLowerCase(Locale.ROOT).replace('_', '-'));
   }
 
+  /** Returns the URL of the second database, given that of the first. */
+  static String otherDatabaseBeside(String url) {
+    return url.replaceFirst("/\\w+\\?", "/" + OTHER_DATABASE + "?");
+  }
+
   Project project(Path root) {
     return new Project(
         client()
             .with(
                 Map.of(
                     "server", choices.server(),
+                    "starter", hasTwoKindsOfManager() ? "data-jpa" : client().text("starter"),
                     "dependencies", dependencies(),
                     "imports", imports(),
                     "properties", properties())),
@@ -38,6 +45,9 @@ record Wiring(Surroundings choices) {
 
   /** Returns the name of the manager of the database that is written to, if one is declared. */
   String manager() {
+    if (hasTwoKindsOfManager()) {
+      return "plainSql";
+    }
     return choices.hasSecondDatabase() ? "ledgerTransactions" : "transactionManager";
   }
 
@@ -47,8 +57,28 @@ record Wiring(Surroundings choices) {
         "@Primary ", "transactionManager", choices.hasSecondDatabase() ? "ledger" : "");
   }
 
-  /** Returns the class with the bean methods. */
-  String source() {
+  /** Returns the class with the bean methods, and the types that only the wiring needs, by name. */
+  Map<String, String> classes() {
+    Map<String, String> classes = new TreeMap<>(Map.of("Wiring", source()));
+    Parts jpa = CLIENTS.under("data-jpa").under("types");
+    if (hasTwoKindsOfManager()) {
+      classes.put("Account", jpa.text("Account"));
+      classes.put("Accounts", jpa.text("Accounts"));
+    }
+    if (choices.schemaTool() == SchemaTool.HIBERNATE) {
+      classes.put("Payment", Bean.withMember(jpa.text("Payment"), CLIENTS.text("foreignKey")));
+    }
+    if (choices.twist() == Twist.ROUTING) {
+      classes.put("Tenants", CLIENTS.text("tenants"));
+    }
+    return classes;
+  }
+
+  private boolean hasTwoKindsOfManager() {
+    return choices.twist() == Twist.JDBC_MANAGER_BESIDE_JPA;
+  }
+
+  private String source() {
     String scan = choices.hasSecondDatabase() ? client().text("ledgerScan") : "";
     return ("@Configuration\n" + scan).strip()
         + "\npublic class Wiring {\n"
@@ -62,6 +92,7 @@ record Wiring(Surroundings choices) {
     Map<String, String> files =
         switch (choices.schemaTool()) {
           case SCHEMA_SQL -> Map.of("schema.sql", sql);
+          case HIBERNATE -> Map.of();
           case FLYWAY -> Map.of("db/migration/V1__accounts.sql", sql);
           case LIQUIBASE_YAML ->
               Map.of(
@@ -99,7 +130,7 @@ record Wiring(Surroundings choices) {
     String starter = "org.springframework.boot:spring-boot-starter-";
     String tool =
         switch (choices.schemaTool()) {
-          case SCHEMA_SQL -> "";
+          case SCHEMA_SQL, HIBERNATE -> "";
           case FLYWAY ->
               (old ? "org.flywaydb:flyway-core" : starter + "flyway")
                   + (mysql
@@ -141,14 +172,17 @@ record Wiring(Surroundings choices) {
     if (choices.schemaTool() == SchemaTool.LIQUIBASE_XML) {
       all += "spring.liquibase.change-log=classpath:db/changelog.xml\n";
     }
+    if (choices.schemaTool() == SchemaTool.HIBERNATE) {
+      all += "spring.jpa.hibernate.ddl-auto=update\n";
+    }
+    String url = choices.server().setting(choices.boot()).split("=", 2)[1];
+    if (choices.twist() == Twist.ROUTING) {
+      return all + "north.url=%s\nsouth.url=%s\n".formatted(url, otherDatabaseBeside(url));
+    }
     if (choices.hasSecondDatabase()) {
-      String url = choices.server().setting(choices.boot()).split("=", 2)[1];
       return all
           + "ledger.db.jdbc-url=%s\nshop.db.jdbc-url=%s\n%s"
-              .formatted(
-                  url,
-                  url.replaceFirst("/\\w+\\?", "/" + OTHER_DATABASE + "?"),
-                  client().text("ledgerProperties"));
+              .formatted(url, otherDatabaseBeside(url), client().text("ledgerProperties"));
     }
     return choices.schemaTool() == SchemaTool.SCHEMA_SQL
         ? all + "spring.sql.init.mode=always"
@@ -157,11 +191,11 @@ record Wiring(Surroundings choices) {
 
   private String databases() {
     if (!choices.hasSecondDatabase()) {
-      return "";
+      return choices.twist() == Twist.ROUTING ? CLIENTS.text("routing") : "";
     }
     String migrated =
         switch (choices.schemaTool()) {
-          case SCHEMA_SQL -> "";
+          case SCHEMA_SQL, HIBERNATE -> "";
           case FLYWAY -> "@FlywayDataSource ";
           case LIQUIBASE_YAML, LIQUIBASE_XML -> "@LiquibaseDataSource ";
         };
@@ -190,7 +224,9 @@ record Wiring(Surroundings choices) {
   private String managers() {
     Managers declared = choices.managers();
     String all = "";
-    if (declared.hasDatabase()) {
+    if (hasTwoKindsOfManager()) {
+      all = CLIENTS.text("twoKindsOfManager");
+    } else if (declared.hasDatabase()) {
       String primary = declared.hasPrimary() ? "@Primary " : "";
       all =
           choices.hasSecondDatabase()

@@ -130,7 +130,10 @@ final class WrittenInbox implements AutoCloseable {
         Surroundings.Local.NO_LOCAL,
         Surroundings.Second.NO_SECOND,
         Surroundings.SchemaTool.FLYWAY,
-        Surroundings.Reader.FOLLOWS_GATE);
+        Surroundings.Reader.FOLLOWS_GATE,
+        Surroundings.Ids.UNIQUE_IDS,
+        /* laterWrite= */ false,
+        Twist.NO_TWIST);
   }
 
   private static EntityManagerFactory entitiesOn(DataSource database) {
