@@ -10,7 +10,7 @@ imports: |
   java.util.Map java.util.concurrent.CompletableFuture java.util.concurrent.locks.ReentrantLock javax.sql.DataSource
   org.apache.ibatis.annotations.Insert org.apache.ibatis.annotations.Mapper org.apache.ibatis.annotations.Select
   org.apache.ibatis.annotations.Update org.apache.ibatis.session.SqlSessionFactory
-  org.apache.kafka.clients.consumer.ConsumerRecord org.apache.kafka.clients.consumer.OffsetAndMetadata
+  org.apache.kafka.clients.consumer.OffsetAndMetadata
   org.apache.kafka.common.TopicPartition org.apache.kafka.common.serialization.Deserializer
   org.jooq.DSLContext org.jooq.SQLDialect org.jooq.impl.DSL
   org.mybatis.spring.SqlSessionFactoryBean org.mybatis.spring.annotation.MapperScan
@@ -44,7 +44,6 @@ imports: |
   org.springframework.kafka.listener.DeadLetterPublishingRecoverer
   org.springframework.kafka.listener.DefaultAfterRollbackProcessor
   org.springframework.kafka.listener.DefaultErrorHandler
-  org.springframework.kafka.listener.adapter.ConsumerRecordMetadata
   org.springframework.kafka.support.KafkaHeaders
   org.springframework.kafka.transaction.KafkaTransactionManager
   org.springframework.messaging.handler.annotation.Header

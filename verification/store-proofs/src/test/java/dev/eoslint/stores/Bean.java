@@ -34,10 +34,15 @@ final class Bean {
                 .collect(joining()),
             String.join(", ", parameters),
             parameters.stream()
-                .map(field -> field.substring(field.lastIndexOf(' ') + 1))
+                .map(Bean::nameIn)
                 .map("    this.%1$s = %1$s;\n"::formatted)
                 .collect(joining()),
             members.indent(2));
+  }
+
+  /** Returns the name that the declaration of a field or parameter ends in. */
+  static String nameIn(String declaration) {
+    return declaration.substring(declaration.lastIndexOf(' ') + 1);
   }
 
   /** Returns the source of a class with one more field or method. */

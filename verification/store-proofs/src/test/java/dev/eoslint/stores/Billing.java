@@ -9,7 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -75,11 +77,12 @@ record Billing(Surroundings choices, boolean audits, List<Snippet> pasted) {
     }
     String head =
         "@KafkaListener(topics = \"orders\", groupId = \"billing\")\n"
-            + (choices.transaction().isOnListener() ? annotation() : "")
+            + (choices.transaction().isOnListener() ? annotation(LISTENER) : "")
             + (choices.visibility() == Visibility.PACKAGE
                 ? ""
                 : choices.visibility().name().toLowerCase(Locale.ROOT) + " ")
-            + "void bill(%s)".formatted(parameters(LISTENER, choices.input().parameter));
+            + "void bill(%s)"
+                .formatted(parameters(LISTENER, changedBatch().orElse(choices.input().parameter)));
     String body = forEachOrder(locals() + handling() + laterWrite());
     return bean("Billing", fields, (locksInListener() ? LOCK : "") + method(head, body));
   }
@@ -88,16 +91,26 @@ record Billing(Surroundings choices, boolean audits, List<Snippet> pasted) {
     if (!choices.input().isBatch()) {
       return code;
     }
-    return (choices.input().hasRecord()
-            ? "for (ConsumerRecord<String, Order> record : records) {\n"
-            : "for (Order order : orders) {\n")
-        + code.indent(2)
-        + "}\n";
+    String records =
+        changedBatch()
+            .map(batch -> batch.replaceFirst("List<(.*)> (\\w+)", "$1 record : $2"))
+            .orElse("ConsumerRecord<String, Order> record : records");
+    return "for (%s) {\n%s}\n"
+        .formatted(getsRecord() ? records : "Order order : orders", code.indent(2));
+  }
+
+  private Optional<String> changedBatch() {
+    return asked(remarks -> remarks.changedParameter(LISTENER)).findFirst();
+  }
+
+  /** Returns whether the listener takes its order out of the variable {@code record}. */
+  private boolean getsRecord() {
+    return choices.input().hasRecord() || changedBatch().isPresent();
   }
 
   /** Returns the declarations that precede the work. */
   private String locals() {
-    return (choices.input().hasRecord() ? "Order order = record.value();\n" : "")
+    return (getsRecord() ? "Order order = record.value();\n" : "")
         + switch (choices.local()) {
           case NO_LOCAL -> "";
           case ID -> "String id = order.account();\n";
@@ -109,19 +122,33 @@ record Billing(Surroundings choices, boolean audits, List<Snippet> pasted) {
   private String handling() {
     Work work =
         choices.transaction().hasService()
-            ? serviceWork().calledBy("cashier.charge(order)")
+            ? serviceWork().calledBy("cashier.charge(%s)".formatted(arguments()))
             : debit();
     if (choices.twist() == Twist.TWO_TRANSACTIONS) {
       work = work.followedBy("cashier.note(order);\n");
     } else if (choices.twist().writesInListener()) {
       work = work.followedBy(new Debit(choices).audit("paid"));
     }
-    work = guarded(work, LISTENER);
+    work = guarded(work, LISTENER, /* inCallback= */ false);
     String code = work.then(send("paid"), send("declined"));
     if (work.decision() == Decision.REJECTION) {
       code = Work.catchingRejection(code, send("declined"));
     }
     return locksInListener() ? locked(code) : code;
+  }
+
+  /**
+   * Returns what the listener passes to the service: the order, and the record if that needs it.
+   */
+  private String arguments() {
+    if (asked(remarks -> remarks.addedParameter(SERVICE)).findAny().isEmpty()) {
+      return "order";
+    }
+    return "order, "
+        + asked(remarks -> remarks.addedParameter(LISTENER))
+            .map(Bean::nameIn)
+            .findFirst()
+            .orElse("record");
   }
 
   private String laterWrite() {
@@ -149,7 +176,7 @@ record Billing(Surroundings choices, boolean audits, List<Snippet> pasted) {
     String head =
         "%spublic %s%s charge(%s)"
             .formatted(
-                annotation(),
+                annotation(SERVICE),
                 choices.twist().isSynchronized() ? "synchronized " : "",
                 work.decision() == Decision.BRANCH ? "boolean" : "void",
                 parameters(SERVICE, "Order order"));
@@ -165,24 +192,27 @@ record Billing(Surroundings choices, boolean audits, List<Snippet> pasted) {
     if (choices.twist() == Twist.TWO_TRANSACTIONS) {
       members +=
           "\n%spublic void note(Order order) {\n%s}\n"
-              .formatted(annotation(), new Debit(choices).audit("paid").indent(2));
+              .formatted(annotation("Cashier.note"), new Debit(choices).audit("paid").indent(2));
     }
     return bean("Cashier", workFields(), members);
   }
 
   private Work serviceWork() {
-    return guarded(debit(), SERVICE);
+    return guarded(debit(), SERVICE, /* inCallback= */ false);
   }
 
   /** Returns the debit, in its template if it has one. */
   private Work debit() {
     Work debit = new Debit(choices);
-    return choices.transaction().hasTemplate() ? debit.inTemplate() : debit;
+    String method = choices.transaction().hasService() ? SERVICE : LISTENER;
+    return choices.transaction().hasTemplate()
+        ? guarded(debit, method, /* inCallback= */ true).inTemplate()
+        : debit;
   }
 
-  /** Returns the work in the first snippet, if that is for this method. */
-  private Work guarded(Work work, String method) {
-    return !pasted.isEmpty() && pasted.get(0).method().equals(method)
+  /** Returns the work in the first snippet, if that is for this place. */
+  private Work guarded(Work work, String method, boolean inCallback) {
+    return !pasted.isEmpty() && pasted.get(0).isFor(method, inCallback)
         ? pasted.get(0).around(work)
         : work;
   }
@@ -197,7 +227,7 @@ record Billing(Surroundings choices, boolean audits, List<Snippet> pasted) {
     return Work.between("lock.lock();", code, "lock.unlock();");
   }
 
-  private String annotation() {
+  private String annotation(String method) {
     Transaction transaction = choices.transaction();
     if (!transaction.isAnnotated()) {
       return "";
@@ -210,6 +240,7 @@ record Billing(Surroundings choices, boolean audits, List<Snippet> pasted) {
     } else if (choices.twist() == Twist.NO_ROLLBACK_FOR) {
       attributes.add("noRollbackFor = Rejected.class");
     }
+    asked(remarks -> remarks.addedAttribute(method)).forEach(attributes::add);
     if (transaction.namesManager()) {
       String name = '"' + new Wiring(choices).manager() + '"';
       attributes.add(0, attributes.isEmpty() ? name : "value = " + name);
@@ -222,10 +253,12 @@ record Billing(Surroundings choices, boolean audits, List<Snippet> pasted) {
   private String parameters(String method, String own) {
     return String.join(
         ", ",
-        Stream.concat(
-                Stream.of(own),
-                pasted.stream().flatMap(snippet -> snippet.addedParameter(method).stream()))
-            .toList());
+        Stream.concat(Stream.of(own), asked(remarks -> remarks.addedParameter(method))).toList());
+  }
+
+  /** Returns the edits of one kind that the pasted snippets ask for. */
+  private Stream<String> asked(Function<Remarks, Optional<String>> edit) {
+    return pasted.stream().map(Snippet::remarks).map(edit).flatMap(Optional::stream);
   }
 
   private String method(String head, String body) {
@@ -234,13 +267,8 @@ record Billing(Surroundings choices, boolean audits, List<Snippet> pasted) {
   }
 
   private String bean(String name, List<String> fields, String members) {
-    String source = Bean.source(name, fields, members);
-    for (Snippet snippet : pasted) {
-      for (String field : snippet.fieldsOf(name)) {
-        source = Bean.withMember(source, field);
-      }
-    }
-    return source;
+    return asked(remarks -> remarks.addedField(name))
+        .reduce(Bean.source(name, fields, members), Bean::withMember);
   }
 
   /** Returns the fields of the bean that makes the debit. */

@@ -3,6 +3,7 @@ package dev.eoslint.stores;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.analyzer.check.CheckException;
+import dev.eoslint.analyzer.fixer.InboxOutcome;
 import dev.eoslint.analyzer.fixer.InboxWriter;
 import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintSettings;
@@ -11,9 +12,6 @@ import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.analyzer.source.Progress;
 import dev.eoslint.rules.BuiltInRules;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,13 +23,14 @@ import java.util.regex.Pattern;
  * that asks for.
  */
 final class PastedFix {
+  private static final String LISTENER = "Intake.on";
   private static final Linter LINTER = new Linter(BuiltInRules.ruleSet());
   private static final Pattern FIELD = Pattern.compile("@Autowired private (\\w+) (\\w+);.*\\n");
 
   private PastedFix() {}
 
   /** Returns the parts of the repaired listener. */
-  static Parts appliedTo(Project harmful) throws IOException {
+  static Parts appliedTo(Project harmful) {
     Parts parts = harmful.parts();
     Finding finding =
         LINTER
@@ -48,6 +47,9 @@ final class PastedFix {
             .orElseThrow(() -> new AssertionError("No code in " + finding))
             .text();
     Map<String, Object> changes = new HashMap<>();
+    Remarks remarks = new Remarks(code);
+    remarks.addedParameter(LISTENER).ifPresent(parameter -> changes.put("parameter", parameter));
+    remarks.addedAttribute(LISTENER).ifPresent(attribute -> changes.put("attribute", attribute));
     Matcher field = FIELD.matcher(code);
     if (field.lookingAt()) {
       Map<String, String> fields = parts.table("fields");
@@ -66,16 +68,15 @@ final class PastedFix {
   }
 
   /** Has the inbox class written, and returns the schema with its table. */
-  private static String schemaWithInbox(Project project) throws IOException {
+  private static String schemaWithInbox(Project project) {
     try {
       LintRequest request =
           new LintRequest(project.root(), List.of(project.root()), LintSettings.defaults());
-      assertThat(new InboxWriter(LINTER, request, file -> true).write(Progress.NONE).failures())
-          .isEmpty();
+      InboxOutcome added = new InboxWriter(LINTER, request, file -> true).write(Progress.NONE);
+      assertThat(added.failures()).isEmpty();
+      return project.parts().text("schema") + String.join("\n", added.tables().get(0).statements());
     } catch (CheckException unusable) {
       throw new AssertionError(unusable);
     }
-    Path script = project.resources().resolve("schema.sql");
-    return Files.exists(script) ? Files.readString(script) : "";
   }
 }

@@ -22,6 +22,7 @@ record Project(Parts parts, String boot, Path root) {
   private static final String IMPORTS =
       """
       java.time.Duration java.util.List java.util.UUID
+      org.apache.kafka.clients.consumer.ConsumerRecord
       org.springframework.beans.factory.annotation.Autowired
       org.springframework.boot.autoconfigure.SpringBootApplication
       org.springframework.context.annotation.Bean
@@ -93,12 +94,17 @@ record Project(Parts parts, String boot, Path root) {
           @Autowired KafkaTemplate<String, %s> kafka;
         %s
           @KafkaListener(topics = "in", groupId = "intake")
-          %spublic void on(Event event) throws Exception {
+          %spublic void on(Event event%s) throws Exception {
         %s  }
         }
         """
         .formatted(
-            name, values, fieldsOf(code), transactional ? transaction() : "", code.indent(4));
+            name,
+            values,
+            fieldsOf(code),
+            transactional ? transaction() : "",
+            added("parameter"),
+            code.indent(4));
   }
 
   /** Returns a bean with one method, which is transactional if the store has a manager. */
@@ -123,7 +129,16 @@ record Project(Parts parts, String boot, Path root) {
 
   private String transaction() {
     String manager = parts.text("manager");
-    return manager.isEmpty() ? "" : "@Transactional(\"%s\")\n  ".formatted(manager);
+    String attribute = added("attribute");
+    return manager.isEmpty()
+        ? ""
+        : "@Transactional(%s\"%s\"%s)\n  "
+            .formatted(attribute.isEmpty() ? "" : "value = ", manager, attribute);
+  }
+
+  /** Returns what a pasted fix adds to a list, with its comma. */
+  private String added(String key) {
+    return parts.text(key).isEmpty() ? "" : ", " + parts.text(key);
   }
 
   /** Imports what the source mentions. Of two types with one simple name, the later one wins. */

@@ -2,23 +2,18 @@ package dev.eoslint.stores;
 
 import dev.eoslint.cli.InProcess;
 import dev.eoslint.stores.Surroundings.Reader;
-import dev.eoslint.stores.Surroundings.SchemaTool;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Edits a generated service as a user would who does what its builds print, and no more. */
 final class Repair {
-
-  private static final Pattern SCRIPT_TO_RUN =
-      Pattern.compile("(?s)Wrote (\\S+/(\\S+\\.sql)).*with the statement in \\2");
 
   private final Surroundings choices;
   private final Project project;
@@ -68,6 +63,9 @@ final class Repair {
     if (snippets.stream().map(each -> each.method() + each.call()).distinct().count() > 1) {
       throw new Unclear("The writes are given different code: " + snippets);
     }
+    if (!hasPlaceFor(snippets.get(0))) {
+      throw new Unclear("The writes are not where this belongs: " + snippets.get(0));
+    }
     if (findings.stream().anyMatch(finding -> finding.text("fix").contains("eoslint add-inbox"))) {
       addInbox();
     }
@@ -89,19 +87,71 @@ final class Repair {
     project.write(classes);
   }
 
-  /** Runs the command. A statement that it leaves to the user goes into the service's script. */
+  /** Returns whether the writes that are still repeated run at the place that a snippet names. */
+  private boolean hasPlaceFor(Snippet snippet) {
+    boolean inService = choices.transaction().hasService();
+    String method = inService ? Billing.SERVICE : Billing.LISTENER;
+    return snippet.isFor(Billing.LISTENER, /* inCallback= */ false)
+        || (pasted.isEmpty()
+            && (snippet.isFor(method, /* inCallback= */ false)
+                || (snippet.isFor(method, /* inCallback= */ true)
+                    && choices.transaction().hasTemplate())));
+  }
+
+  /** Has the class written, and gives its table to the service's schema tool. */
   private void addInbox() throws IOException, Unclear {
-    InProcess command = InProcess.run(project.root(), "add-inbox");
+    switch (choices.schemaTool()) {
+      case HIBERNATE -> run("add-inbox");
+      case SCHEMA_SQL ->
+          append(
+              "schema.sql",
+              run("add-inbox")
+                      .lines()
+                      .map(String::strip)
+                      .filter(line -> line.startsWith("CREATE TABLE IF NOT EXISTS "))
+                      .findFirst()
+                      .orElseThrow(() -> new Unclear("No statement suits schema.sql."))
+                  + "\n");
+      case FLYWAY -> addInboxWithMigration("db/migration/V2__inbox.sql");
+      case LIQUIBASE_YAML -> {
+        String file = "db/changelog/changes/002-inbox.sql";
+        addInboxWithChangeLog(file);
+        append("db/changelog/db.changelog-master.yaml", "  - include:\n      file: " + file + "\n");
+      }
+      case LIQUIBASE_XML -> {
+        String file = "db/inbox.sql";
+        addInboxWithChangeLog(file);
+        Path log = project.resources().resolve("db/changelog.xml");
+        String end = "</databaseChangeLog>";
+        Files.writeString(
+            log, Files.readString(log).replace(end, "  <include file=\"" + file + "\"/>\n" + end));
+      }
+    }
+  }
+
+  private void addInboxWithMigration(String resource) throws Unclear {
+    run("add-inbox", "--migration", "src/main/resources/" + resource);
+  }
+
+  /** Adds Liquibase's header, without which it sends both statements at once and MySQL refuses. */
+  private void addInboxWithChangeLog(String resource) throws IOException, Unclear {
+    addInboxWithMigration(resource);
+    Path file = project.resources().resolve(resource);
+    Files.writeString(
+        file, "--liquibase formatted sql\n--changeset billing:2\n" + Files.readString(file));
+  }
+
+  private void append(String resource, String text) throws IOException {
+    Files.writeString(project.resources().resolve(resource), text, StandardOpenOption.APPEND);
+  }
+
+  /** Runs eoslint in the service's folder, and returns what it prints. */
+  private String run(String... arguments) throws Unclear {
+    InProcess command = InProcess.run(project.root(), arguments);
     if (command.exitCode() != 0) {
       throw new Unclear("'eoslint add-inbox' has failed: " + command.err());
     }
-    Matcher script = SCRIPT_TO_RUN.matcher(command.out() + command.err());
-    if (script.find() && choices.schemaTool() == SchemaTool.SCHEMA_SQL) {
-      Files.writeString(
-          project.resources().resolve("schema.sql"),
-          Files.readString(project.root().resolve(script.group(1))),
-          StandardOpenOption.APPEND);
-    }
+    return command.out() + command.err();
   }
 
   private List<Parts> read(Gate build) {

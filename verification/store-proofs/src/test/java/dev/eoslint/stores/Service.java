@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -20,6 +22,7 @@ import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.MockProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -87,13 +90,20 @@ final class Service implements AutoCloseable {
   /** Calls the listener in a Kafka transaction, which aborts afterward unless it may commit. */
   Attempt deliver(boolean mayCommit) throws ReflectiveOperationException {
     Class<?> event = loader.loadClass("example.Event");
-    Object record = event.getConstructors()[0].newInstance("e1", "ann", 5L);
+    Object payload = event.getConstructors()[0].newInstance("e1", "ann", 5L);
     Object listener = context.getBean("intake");
+    Method on =
+        Arrays.stream(listener.getClass().getMethods())
+            .filter(method -> method.getName().equals("on"))
+            .findFirst()
+            .orElseThrow();
+    // A pasted fix may have added the record as a parameter.
+    Object[] arguments = {payload, new ConsumerRecord<>("in", 0, 0, "ann", payload)};
     PlatformTransactionManager kafka = context.getBean(KafkaTransactionManager.class);
     producers.clear();
     TransactionStatus transaction = kafka.getTransaction(null);
     try {
-      listener.getClass().getMethod("on", event).invoke(listener, record);
+      on.invoke(listener, Arrays.copyOf(arguments, on.getParameterCount()));
     } catch (InvocationTargetException failed) {
       kafka.rollback(transaction);
       return new Attempt(List.of(), Optional.of(failed.getCause()));
