@@ -92,7 +92,8 @@ final class VerdictGaps {
           DIVERGENT_RETRY,
           UNKNOWN_CONDITION,
           NOT_SEARCHED,
-          UNKNOWN_CONSUMER ->
+          UNKNOWN_CONSUMER,
+          UNPROVEN_INBOX ->
           Kind.UNDECIDED;
     };
   }

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.record.Recording;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -38,6 +39,8 @@ public final class CallMeanings {
   private final Set<Site> returnedSends = new HashSet<>();
   private final Set<Integer> returnedSources = new HashSet<>();
   private final Map<Place, Supplier<Optional<UnsavedChange>>> unsaved = new LinkedHashMap<>();
+  private final Map<Place, EntityEdit> edits = new LinkedHashMap<>();
+  private final Map<Place, EntitySave> saves = new LinkedHashMap<>();
   private final Recording recording;
 
   /** A call in one calling context. */
@@ -55,6 +58,16 @@ public final class CallMeanings {
    * @param certain whether it changes an amount, and no unseen code gets the entity
    */
   public record UnsavedChange(Place place, Site query, boolean certain) {}
+
+  /** An assignment to a JPA entity that {@code query} has loaded. */
+  public record EntityEdit(Occurrence at, TypeSymbol entity, Place query) {}
+
+  /**
+   * A call that saves an entity.
+   *
+   * @param entity empty if its class is not known
+   */
+  public record EntitySave(Occurrence at, Optional<TypeSymbol> entity) {}
 
   /**
    * An insert that a unique key rejects if a retry gets to it.
@@ -172,6 +185,22 @@ public final class CallMeanings {
 
   public List<UnsavedChange> unsavedChanges() {
     return unsaved.values().stream().flatMap(change -> change.get().stream()).toList();
+  }
+
+  public void edits(EntityEdit edit) {
+    edits.putIfAbsent(edit.at().place(), edit);
+  }
+
+  public List<EntityEdit> entityEdits() {
+    return List.copyOf(edits.values());
+  }
+
+  public void saves(EntitySave save) {
+    saves.putIfAbsent(save.at().place(), save);
+  }
+
+  public List<EntitySave> entitySaves() {
+    return List.copyOf(saves.values());
   }
 
   /** Says that a failure of {@code write} keeps its transaction from committing. */

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 
 /** A call or statement, with the frame in which the interpreter has run it. */
 public record Occurrence(Site site, Frame frame) {
-  /** Java evaluates the operands of a call before the call, and they end earlier. */
-  private static final Comparator<Site> BY_END =
+  /** Orders the calls of a method as Java evaluates them: operands end before their call does. */
+  public static final Comparator<Site> BY_END =
       Comparator.comparingInt(Site::endLine).thenComparingInt(Site::endColumn);
 
   public static Occurrence of(Invocation call) {

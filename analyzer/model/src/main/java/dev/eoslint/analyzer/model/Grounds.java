@@ -146,7 +146,10 @@ public record Grounds(
     NOT_SEARCHED,
     /** The code gets records from a consumer that was not found. */
     @Internal
-    UNKNOWN_CONSUMER
+    UNKNOWN_CONSUMER,
+    /** A call of an inbox class may change what its work does, or skip a new record. */
+    @Internal
+    UNPROVEN_INBOX
   }
 
   /** What a failure can do to a record. */

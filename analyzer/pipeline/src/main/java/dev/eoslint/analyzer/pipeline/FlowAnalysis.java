@@ -25,6 +25,7 @@ import dev.eoslint.analyzer.pipeline.evidence.MemoryState;
 import dev.eoslint.analyzer.pipeline.evidence.Outputs;
 import dev.eoslint.analyzer.pipeline.evidence.SenderCalls;
 import dev.eoslint.analyzer.pipeline.evidence.UnsavedChanges;
+import dev.eoslint.analyzer.pipeline.inbox.InboxDoubts;
 import dev.eoslint.analyzer.pipeline.program.FlowCode;
 import dev.eoslint.analyzer.pipeline.program.FlowTraits;
 import dev.eoslint.analyzer.pipeline.program.Ownership;
@@ -208,6 +209,9 @@ record FlowAnalysis(
     new Outputs(code, search).find().forEach(flow::add);
     new Effects(code, search, facts.flows(), stores).addTo(flow);
     new UnsavedChanges(code, facts).addTo(flow);
+    if (!code.onlyProduces()) {
+      new InboxDoubts(code, stores).addTo(flow);
+    }
     if (code.loop().isPresent()) {
       new LoopEvidence(code, code.loop().get(), search, facts).addTo(flow);
     }

@@ -62,7 +62,7 @@ final class EffectItems {
     rolledBack.forEach(each -> byBegin.remove(each.transaction(), List.of()));
     PartialTransactions partial = new PartialTransactions(application, findings);
     partial.pieces().forEach(site -> byBegin.remove(site, List.of()));
-    List<CheckedItem> divergent = divergentRetries().toList();
+    List<CheckedItem> divergent = gapsOf(Grounds.GapKind.DIVERGENT_RETRY).toList();
     return Stream.of(
             notRun.stream(),
             evident.switchedOff().stream().map(EffectItems::ofSwitchedOff),
@@ -71,6 +71,7 @@ final class EffectItems {
                 .map(SenderEffect::effect)
                 .map(write -> CallItems.ofRolledBack(CallItems.inOwnCode(write), write.call())),
             divergent.stream(),
+            gapsOf(Grounds.GapKind.UNPROVEN_INBOX),
             byBegin.entrySet().stream()
                 .flatMap(each -> of(each.getKey(), each.getValue()))
                 .filter(
@@ -156,11 +157,11 @@ final class EffectItems {
         .toList();
   }
 
-  /** Returns an item for each write after which a retry may go another way. */
-  private Stream<CheckedItem> divergentRetries() {
+  /** Returns an item for each gap of this kind that the pipelines have. */
+  private Stream<CheckedItem> gapsOf(Grounds.GapKind kind) {
     return application.flows().stream()
         .flatMap(flow -> flow.grounds().gaps().stream())
-        .filter(gap -> gap.kind() == Grounds.GapKind.DIVERGENT_RETRY)
+        .filter(gap -> gap.kind() == kind)
         .map(gap -> Items.EFFECTS.notChecked(gap.site(), gap.reason(), gap.remedy()));
   }
 

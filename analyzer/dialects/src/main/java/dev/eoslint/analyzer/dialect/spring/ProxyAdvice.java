@@ -4,16 +4,22 @@ import dev.eoslint.analyzer.checker.program.AroundAdvice;
 import dev.eoslint.analyzer.checker.program.AroundAdvice.Propagation;
 import dev.eoslint.analyzer.checker.program.AroundAdvice.Resource;
 import dev.eoslint.analyzer.checker.program.Routine;
+import dev.eoslint.analyzer.dialect.inject.AnnotationValue;
 import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotation;
 import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotations;
 import dev.eoslint.analyzer.dialect.spring.delivery.ProxyAnnotations;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.facts.Adviser;
+import dev.eoslint.analyzer.model.TransactionManagers;
+import dev.eoslint.analyzer.model.TransactionManagers.Bean;
+import dev.eoslint.analyzer.model.TransactionManagers.Store;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Describes the proxies of {@link MethodProxies} to the model checker. */
 record ProxyAdvice(KafkaManagers managers, Databases databases, Transactionals transactionals)
@@ -56,6 +62,32 @@ record ProxyAdvice(KafkaManagers managers, Databases databases, Transactionals t
                 resources(annotation).stream()
                     .flatMap(resource -> transaction(annotation, resource).stream()))
         .toList();
+  }
+
+  @Override
+  public boolean tunesTransaction(MethodSymbol method) {
+    return transactionals.on(method).stream()
+        .anyMatch(
+            annotation ->
+                !Set.of("", "DEFAULT").contains(ProxyAnnotations.constant(annotation, "isolation"))
+                    || !annotation.elements("timeout", "timeoutString").isEmpty());
+  }
+
+  @Override
+  public Set<Store> managersOf(Optional<MethodSymbol> method) {
+    TransactionManagers all = managers.all();
+    Optional<String> name =
+        method
+            .flatMap(transactionals::on)
+            .flatMap(ProxyAnnotations::managerName)
+            .flatMap(AnnotationValue::text);
+    List<Bean> possible =
+        name.map(known -> all.named(known).stream().toList())
+            .orElse(method.isPresent() ? all.candidates() : all.beans());
+    return possible.stream()
+        .filter(bean -> bean.kind() == TransactionManagers.Kind.DATABASE)
+        .map(bean -> bean.foreign() ? Store.JDBC : all.store())
+        .collect(Collectors.toSet());
   }
 
   /** Quarkus and Micronaut generate subclasses, which see calls on {@code this} too. */

@@ -38,6 +38,13 @@ public final class CallStack {
           : Stream.empty();
     }
 
+    /** Returns the statements after the call, if this is a block. */
+    public Stream<Statement> laterStatements() {
+      return statement instanceof Statement.Block block
+          ? block.statements().stream().dropWhile(each -> !each.site().contains(call)).skip(1)
+          : Stream.empty();
+    }
+
     /** Returns the handlers of this statement after which the code can go on if the call fails. */
     public Stream<Statement.Catch> recoveringHandlers() {
       return statement instanceof Statement.Try attempt && attempt.body().site().contains(call)

@@ -27,6 +27,9 @@ import java.util.stream.Stream;
  */
 record DatabaseAccess(
     Occurrence at, boolean writes, String store, String client, Optional<Effect> effect) {
+  private static final List<String> ENTITY_CLIENTS =
+      List.of(
+          "jakarta.persistence.", "javax.persistence.", "org.hibernate.", "org.springframework.data.");
 
   /** Returns the accesses of a listener, sorted by the calls that lead to them. */
   static List<DatabaseAccess> allOf(FlowCode code) {
@@ -53,6 +56,15 @@ record DatabaseAccess(
         .all()
         .filter(call -> !call.frame().isStartup())
         .filter(call -> call.at().isWithin(code.flow().origin().declaration()));
+  }
+
+  /** Returns whether it calls JPA, Hibernate or a repository of Spring Data. */
+  boolean isOfEntities() {
+    return Stream.concat(
+            Stream.of(client),
+            at.frame().type().project().type(client).stream()
+                .flatMap(type -> type.superTypeNames().stream()))
+        .anyMatch(type -> ENTITY_CLIENTS.stream().anyMatch(type::startsWith));
   }
 
   private static Effect theWrite(Effect one, Effect other) {

@@ -31,21 +31,37 @@ public record Surroundings(FlowCode code, Occurrence call) {
 
   public record Loop(Site span) implements Layer {}
 
-  public record Transaction(Site span, AroundAdvice.Transaction advice) implements Layer {}
+  public record Transaction(Site span, AroundAdvice.Transaction advice) implements Layer {
+
+    /** Returns the method that declares it around a call; empty for a template. */
+    public Optional<MethodSymbol> method(Occurrence call) {
+      return call.frame().entered().stream()
+          .filter(method -> method.declaration().site().equals(span))
+          .findFirst();
+    }
+
+    /** Returns whether its code leaves the transaction of its caller. */
+    public boolean isSeparate() {
+      return advice.propagation() == AroundAdvice.Propagation.NEW
+          || advice.propagation() == AroundAdvice.Propagation.SUSPEND;
+    }
+  }
 
   /** Returns the layers, innermost first. */
   public List<Layer> outward() {
-    Comparator<Layer> inward =
-        Comparator.comparingLong((Layer layer) -> depthOf(layer.span())).thenComparing(Layer::span);
-    return Stream.concat(statements(), transactions())
-        .distinct()
-        .sorted(inward.reversed())
-        .toList();
+    return Stream.concat(statements(), transactions()).distinct().sorted(outwardOrder()).toList();
+  }
+
+  private Comparator<Layer> outwardOrder() {
+    return Comparator.comparingLong((Layer layer) -> depthOf(layer.span()))
+        .thenComparing(Layer::span)
+        .reversed();
   }
 
   /**
-   * Returns the transactions of the database, and those of annotations that name no manager and get
-   * Kafka's. These become the database's once {@code transaction-manager-mismatch} is cured.
+   * Returns the transactions of the database, innermost first. They include those of annotations
+   * that name no manager and get Kafka's, which become the database's once {@code
+   * transaction-manager-mismatch} is cured.
    */
   public Stream<Transaction> intendedTransactions() {
     Stream<Transaction> unnamed =
@@ -56,9 +72,12 @@ public record Surroundings(FlowCode code, Occurrence call) {
                         .flatMap(adviser -> adviser.transactions(method, frameOf(method)).stream())
                         .filter(AroundAdvice.Transaction.class::isInstance)
                         .map(AroundAdvice.Transaction.class::cast)
+                        .filter(advice -> advice.resource() == AroundAdvice.Resource.KAFKA)
                         .filter(advice -> namesNoManager(method, advice.site()))
                         .map(advice -> new Transaction(method.declaration().site(), advice)));
-    return Stream.concat(transactions().map(Transaction.class::cast), unnamed);
+    return Stream.concat(transactions().map(Transaction.class::cast), unnamed)
+        .distinct()
+        .sorted(outwardOrder());
   }
 
   /** Returns whether an annotation names no manager. The value of JTA's is a propagation. */

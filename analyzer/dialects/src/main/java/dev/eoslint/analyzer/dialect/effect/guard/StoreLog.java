@@ -7,15 +7,19 @@ import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.CallObserver;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.facts.CallMeanings;
+import dev.eoslint.analyzer.facts.CallMeanings.EntityEdit;
+import dev.eoslint.analyzer.facts.CallMeanings.EntitySave;
 import dev.eoslint.analyzer.facts.CallMeanings.Place;
 import dev.eoslint.analyzer.facts.CallMeanings.UnsavedChange;
 import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.facts.Occurrence;
 import dev.eoslint.analyzer.facts.Rejection;
 import dev.eoslint.analyzer.facts.SynchronizedTransactions;
 import dev.eoslint.analyzer.facts.TransactionBoundary;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.EntityChange;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -144,6 +148,17 @@ public final class StoreLog implements CallObserver {
   /** Says that a failure of {@code write} keeps its transaction from committing. */
   public static void marksRollbackOnly(Invocation write) {
     tell(CallMeanings::marksRollbackOnly, write);
+  }
+
+  /** Says that {@code assignment} changes an entity that {@code query} has loaded. */
+  public static void editsEntity(TypeSymbol entity, Place query, Invocation assignment) {
+    EntityEdit edit = new EntityEdit(Occurrence.of(assignment), entity, query);
+    tell((meanings, place) -> meanings.edits(edit), assignment);
+  }
+
+  /** Says that a call saves an entity, whose class may be unknown. */
+  public static void savesEntity(Optional<TypeSymbol> entity, Invocation save) {
+    tell((meanings, place) -> meanings.saves(new EntitySave(Occurrence.of(save), entity)), save);
   }
 
   static void rejects(Rejection how, Invocation insert) {

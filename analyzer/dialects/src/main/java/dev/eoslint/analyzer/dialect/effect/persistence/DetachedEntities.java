@@ -7,7 +7,6 @@ import dev.eoslint.analyzer.dialect.effect.guard.UnitOfWork;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.Sources;
-import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.typestate.PathFact;
 import dev.eoslint.analyzer.facts.CallMeanings.Place;
 import dev.eoslint.analyzer.facts.CallMeanings.UnsavedChange;
@@ -53,8 +52,11 @@ final class DetachedEntities {
   /** Notes an assignment to a column, which is placed at the call of the entity's method. */
   void changed(Check column, TypeSymbol entity, boolean accumulates, Invocation assignment) {
     Place query = new Place(column.site(), column.path());
-    if (entity.declaration().annotation("Entity").isEmpty()
-        || !isDetached(query, assignment.frame())) {
+    if (entity.declaration().annotation("Entity").isEmpty()) {
+      return;
+    }
+    StoreLog.editsEntity(entity, query, assignment);
+    if (!isDetached(query, assignment.frame())) {
       return;
     }
     assignment.state().addFact(new Changed(query, entity));
@@ -70,8 +72,9 @@ final class DetachedEntities {
   }
 
   /** Notes a save, which may cascade to the entities that its own refers to. */
-  void saved(Optional<TypeSymbol> written, State state) {
-    state.allStatuses(Changed.class).stream()
+  void saved(Optional<TypeSymbol> written, Invocation save) {
+    StoreLog.savesEntity(written, save);
+    save.state().allStatuses(Changed.class).stream()
         .filter(changed -> written.map(type -> reaches(type, changed.entity())).orElse(true))
         .forEach(changed -> saved.add(changed.query()));
   }

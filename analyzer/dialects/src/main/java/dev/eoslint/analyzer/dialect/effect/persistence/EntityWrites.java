@@ -242,7 +242,7 @@ public final class EntityWrites implements ThirdPartySemantics {
                     change.operation() == WriteOperation.ADD
                         || change.rewritten().isPresent()
                         || !written.losesIdentifier());
-    loaded.detached().saved(written.type().flatMap(JavaType::symbol), invocation.state());
+    loaded.detached().saved(written.type().flatMap(JavaType::symbol), invocation);
     callbacks.attach(written.type(), EntityCallbacks.Change.SAVE, invocation);
     boolean updates = operation.startsWith("update");
     WriteDescription write =

@@ -1,0 +1,10 @@
+package dev.eoslint.analyzer.model;
+
+/**
+ * Why a call of an inbox class may change what its work does.
+ *
+ * @param reason one sentence: what changes
+ * @param step one sentence: how to avoid that
+ */
+@Internal
+public record InboxObstacle(Site site, String reason, String step) {}

@@ -1,0 +1,174 @@
+package dev.eoslint.analyzer.pipeline.inbox;
+
+import dev.eoslint.analyzer.engine.query.CallStack;
+import dev.eoslint.analyzer.engine.query.Syntax;
+import dev.eoslint.analyzer.facts.Occurrence;
+import dev.eoslint.analyzer.ir.Statement;
+import dev.eoslint.analyzer.model.InboxObstacle;
+import dev.eoslint.analyzer.model.TransactionManagers.Store;
+import dev.eoslint.analyzer.pipeline.program.Surroundings;
+import dev.eoslint.analyzer.pipeline.program.Surroundings.Attempt;
+import dev.eoslint.analyzer.pipeline.program.Surroundings.Layer;
+import dev.eoslint.analyzer.pipeline.program.Surroundings.Transaction;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Finds what keeps an inbox from opening a transaction around some work. That moves each commit to
+ * the end of the work, so the work must be of a kind that cannot tell.
+ *
+ * <p>Source: {@code verification/store-proofs} runs these kinds before and after their repair.
+ */
+record OwnTransaction(Work work) {
+  private static final String GO_INSIDE = "Call the inbox inside that transaction.";
+  private static final String AS_OUTCOME =
+      "Return a rejection as the outcome, so that the writes before it still commit.";
+  private static final Set<String> CATCH_ALL =
+      Set.of("java.lang.Exception", "java.lang.RuntimeException", "java.lang.Throwable");
+
+  /**
+   * Returns the first obstacle.
+   *
+   * @param manager what the transaction manager of the inbox is built on
+   */
+  Optional<InboxObstacle> obstacle(Store manager) {
+    return Stream.<Supplier<Stream<InboxObstacle>>>of(
+            this::locks,
+            this::declaredTransactions,
+            () -> new WorkCalls(work).obstacles(),
+            this::handlers,
+            this::rejections,
+            () -> manager == Store.JPA ? new ManagedEntities(work).obstacles() : Stream.empty())
+        .flatMap(Supplier::get)
+        .findFirst();
+  }
+
+  private Stream<InboxObstacle> locks() {
+    return work.writes()
+        .map(DatabaseAccess::at)
+        .flatMap(
+            write ->
+                Stream.concat(
+                    work.methodsAt(write)
+                        .filter(method -> method.declaration().modifiers().contains("synchronized"))
+                        .map(method -> method.declaration().nameSite()),
+                    CallStack.around(write.site(), write.frame()).stream()
+                        .map(CallStack.Enclosing::statement)
+                        .filter(each -> each instanceof Statement.Synchronized)
+                        .map(Statement::site)
+                        .filter(work::has)))
+        .map(WorkCalls::lockAt);
+  }
+
+  /** Returns the transactions of the work that would lose a setting by joining another. */
+  private Stream<InboxObstacle> declaredTransactions() {
+    return work.accesses().stream()
+        .flatMap(
+            access ->
+                work.transactionsAt(access.at()).stream()
+                    .filter(layer -> !isPlain(layer, access.at())))
+        .map(
+            layer ->
+                new InboxObstacle(
+                    layer.advice().site(),
+                    "The transaction at %s loses its settings when it joins that of the inbox."
+                        .formatted(layer.advice().site().briefly()),
+                    GO_INSIDE));
+  }
+
+  /** Returns whether a transaction has default settings, or stays apart from the inbox's. */
+  private boolean isPlain(Transaction layer, Occurrence access) {
+    Optional<MethodSymbol> method = layer.method(access);
+    return switch (layer.advice().propagation()) {
+      case NEW, SUSPEND -> !work.writesBefore(access) || isApart(access);
+      case NESTED -> false;
+      case JOIN, JOIN_IF_OPEN, JOIN_WITHOUT_MARK ->
+          layer.advice().noRollbackFor().isEmpty()
+              && method
+                  .map(it -> work.code().advisers().stream().noneMatch(a -> a.tunesTransaction(it)))
+                  .orElseGet(this::hasPlainTemplates);
+    };
+  }
+
+  /** Returns whether the writes before an access commit on their own too. */
+  private boolean isApart(Occurrence access) {
+    return work.writes()
+        .map(DatabaseAccess::at)
+        .filter(write -> write.precedes(access))
+        .allMatch(write -> work.transactionsAt(write).stream().anyMatch(Transaction::isSeparate));
+  }
+
+  private boolean hasPlainTemplates() {
+    return Stream.of("setIsolationLevel", "setIsolationLevelName", "setTimeout")
+        .flatMap(work.project()::typesMentioning)
+        .noneMatch(type -> type.fileText().contains("TransactionTemplate") && type.methods("purge", 1).isEmpty());
+  }
+
+  /** Returns the handlers after which the transaction could not go on, or which a flush would miss. */
+  private Stream<InboxObstacle> handlers() {
+    return work.accesses().stream()
+        .flatMap(this::handlersAround)
+        .map(
+            handler ->
+                new InboxObstacle(
+                    handler.site(),
+                    "In the transaction of the inbox, the failure that is caught at %s can undo all writes."
+                        .formatted(handler.site().briefly()),
+                    "Catch it around the transaction, and give the writes after it one of their own."));
+  }
+
+  private Stream<Statement.Catch> handlersAround(DatabaseAccess access) {
+    List<Statement.Catch> found = new ArrayList<>();
+    boolean marksRollback = false;
+    for (Layer layer : new Surroundings(work.code(), access.at()).outward()) {
+      if (layer instanceof Transaction inner && work.has(inner.span())) {
+        if (inner.isSeparate()) {
+          return Stream.empty();
+        }
+        found.clear();
+        marksRollback = true;
+      } else if (layer instanceof Attempt attempt && work.has(attempt.statement().body().site())) {
+        for (Statement.Catch handler : attempt.statement().handlers()) {
+          List<String> caught =
+              handler.types().stream().map(it -> attempt.method().owner().resolve(it).name()).toList();
+          boolean goesOn = !Syntax.alwaysThrows(handler.body());
+          if ((goesOn && marksRollback)
+              || (access.writes() && caught.stream().anyMatch(WorkCalls::isOfDatabase))
+              || (access.writes() && goesOn && caught.stream().anyMatch(CATCH_ALL::contains))) {
+            found.add(handler);
+          }
+        }
+      }
+    }
+    return found.stream();
+  }
+
+  /** Returns the exceptions that would undo a write which has committed before them. */
+  private Stream<InboxObstacle> rejections() {
+    return work.writes()
+        .flatMap(
+            write -> {
+              List<Transaction> inner = work.transactionsAt(write.at());
+              return LaterThrow.after(write.at(), work.mayHold())
+                  .filter(
+                      later ->
+                          inner.stream()
+                              .noneMatch(
+                                  layer ->
+                                      layer.isSeparate()
+                                          || (later.isIn(layer) && later.rollsBack(layer))));
+            })
+        .map(
+            later ->
+                new InboxObstacle(
+                    later.site(),
+                    "In the transaction of the inbox, the exception at %s undoes a write that has committed before it."
+                        .formatted(later.site().briefly()),
+                    AS_OUTCOME));
+  }
+}
