@@ -2,7 +2,7 @@ package dev.eoslint.rules.effect;
 
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.FixContext;
-import dev.eoslint.analyzer.model.FixContext.EventId;
+import dev.eoslint.analyzer.model.FixContext.RecordVariable;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.rule.Remedy;
 import java.util.Optional;
@@ -37,26 +37,32 @@ record EventKey(Optional<Flow> flow, boolean ofRecord) {
     return flow.map(known -> !known.outputs().isEmpty()).orElse(true);
   }
 
-  /** Returns the expression for an id, with a blank if there is none. */
-  String of(Optional<String> id) {
-    return prefixed(id.orElseGet(this::blank));
-  }
-
   /** Returns the expression for the method of a call. */
   String at(Effect effect) {
     return prefixed(idAt(effect)) + suffixOf(effect);
+  }
+
+  /** Returns code that uses {@link #at}, after a line on the parameter that it may need. */
+  String withRecord(String code) {
+    return context()
+            .record()
+            .filter(record -> !record.exists())
+            .flatMap(record -> flow.map(known -> parameterOf(known.origin().name(), record.name()) + "\n"))
+            .orElse("")
+        + code;
+  }
+
+  static String parameterOf(String method, String record) {
+    return "// Add a parameter to %s(): ConsumerRecord<?, ?> %s".formatted(method, record);
   }
 
   /** Returns a sentence on which id to take, for a fix without code. */
   String choice(Effect effect) {
     return "Use %s%s."
         .formatted(
-            context()
-                .eventId()
-                .map(
-                    id ->
-                        id.isOffset() ? "a unique event id, or topic-partition-offset" : id.code())
-                .orElseGet(this::description),
+            context().record().isPresent()
+                ? "the record's topic, partition, offset and timestamp"
+                : description(),
             partOf(effect).map(", with a suffix for each %s"::formatted).orElse(""));
   }
 
@@ -69,12 +75,13 @@ record EventKey(Optional<Flow> flow, boolean ofRecord) {
 
   private String idAt(Effect effect) {
     return callOf(effect)
-        .flatMap(FixContext.Call::eventId)
+        .flatMap(FixContext.Call::record)
+        .map(RecordVariable::positionOf)
         .or(
             () ->
                 context()
-                    .eventId()
-                    .map(EventId::code)
+                    .record()
+                    .map(record -> RecordVariable.positionOf(record.name()))
                     .map(id -> effect.path().isEmpty() ? id : "<pass in %s>".formatted(id)))
         .orElseGet(this::blank);
   }
@@ -107,7 +114,7 @@ record EventKey(Optional<Flow> flow, boolean ofRecord) {
   }
 
   /**
-   * Describes the id to take where the code shows neither an id nor an offset that a retry keeps.
+   * Describes the id to take where the code has no position that a retry keeps.
    */
   private String description() {
     return ofRecord

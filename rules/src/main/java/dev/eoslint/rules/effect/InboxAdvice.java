@@ -41,18 +41,25 @@ record InboxAdvice(EventKey key, KafkaApplication application) {
     return orElse(goal(needsOutcome()));
   }
 
-  /** Returns the call of the inbox class, or {@code goal} where that would not cover the writes. */
+  /**
+   * Returns the call of the inbox class. Where that would change the work or miss a write, it
+   * returns {@code goal} with what to take care of.
+   */
   Advice orElse(String goal) {
     boolean outcome = needsOutcome();
     return Advice.choose(
         inbox().stream()
-            .map(
+            .flatMap(
                 call ->
-                    new InboxCode(
-                            call, key, outcome ? Optional.of(call.outcome()) : Optional.empty())
-                        .cure(remarks(call)))
+                    call.id().stream()
+                        .map(id -> new InboxCode(call, id, key, outcome && canReturn(call)))
+                        .map(code -> code.cure(remarks(call))))
             .toList(),
-        goal);
+        goal + inbox().flatMap(InboxCall::obstacle).map(it -> " " + it.step()).orElse(""));
+  }
+
+  private static boolean canReturn(InboxCall call) {
+    return call.sends().sender() != InboxCall.Sender.CALLER_WITHOUT_RESULT;
   }
 
   /** Returns the advice for a call that no receiver deduplicates, such as a mail. */
@@ -90,7 +97,7 @@ record InboxAdvice(EventKey key, KafkaApplication application) {
   }
 
   private boolean needsOutcome() {
-    return inbox().filter(InboxCall::decidesSends).isPresent()
+    return inbox().filter(call -> call.sends().needOutcome()).isPresent()
         || sendsAfterRequest()
         || (key.sends()
             && hasDuplicateCheck()
@@ -113,8 +120,9 @@ record InboxAdvice(EventKey key, KafkaApplication application) {
       return "In each database that it writes to, and in one transaction, " + check;
     }
     return inbox()
-            .flatMap(InboxCall::apart)
-            .map("Inside the separate transaction of %s(), "::formatted)
+            .flatMap(InboxCall::joined)
+            .flatMap(InboxCall.Joined::method)
+            .map("In the transaction of %s(), "::formatted)
             .orElse("In one transaction of the database, ")
         + check;
   }
@@ -127,22 +135,20 @@ record InboxAdvice(EventKey key, KafkaApplication application) {
 
   private List<String> remarks(InboxCall call) {
     List<String> remarks = new ArrayList<>();
-    if (catchesExceptions() && key.sends()) {
-      // An exception that leaves a joined transaction keeps the outer one from committing.
+    if (catchesExceptions() && key.sends() && call.sends().sender() == InboxCall.Sender.SAME_METHOD) {
       remarks.add(
-          call.joins()
-              ? "Return a rejection as the outcome: an exception rolls the whole transaction back"
+          call.joined().isPresent()
+              ? "Return a rejection as the outcome: after an exception, no id is stored"
               : "Catch a rejection around this call, so that it undoes the writes; rethrow other failures");
     }
     if (hasDuplicateCheck() && !call.field().exists()) {
       remarks.add(
           "Move your own duplicate check into the lambda too: it knows the earlier records");
       if (key.sends()) {
-        remarks.add(
-            call.id().code().filter(FixContext.EventId::isOffset).isPresent()
-                ? "Where it finds a duplicate, return an outcome for which nothing is sent"
-                : "An event that is published twice then sends twice: make the outgoing id from its id");
+        remarks.add("Where it finds a duplicate, return an outcome for which nothing is sent");
       }
+    } else if (!call.type().exists()) {
+      remarks.add("If producers may publish an event twice, pass its own id in place of the record");
     }
     if (sendsAfterRequest()) {
       remarks.add(
@@ -151,7 +157,7 @@ record InboxAdvice(EventKey key, KafkaApplication application) {
           "So let a timeout or outage fail the record, and send its failure event from the recoverer");
     }
     otherListeners()
-        .map("Do the same, each with its own prefix, in "::concat)
+        .map("Do the same, each with its own step, in "::concat)
         .ifPresent(remarks::add);
     return remarks;
   }

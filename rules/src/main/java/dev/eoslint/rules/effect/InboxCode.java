@@ -1,48 +1,66 @@
 package dev.eoslint.rules.effect;
 
 import dev.eoslint.analyzer.model.Cure;
-import dev.eoslint.analyzer.model.FixContext.EventId;
+import dev.eoslint.analyzer.model.FixContext.RecordVariable;
 import dev.eoslint.analyzer.model.InboxCall;
+import dev.eoslint.analyzer.model.InboxCall.Sender;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Writes the call of the inbox class with the user's names.
  *
  * <p>Source: {@code verification/store-proofs} pastes it into generated services, and runs them.
  *
- * @param outcome the variable for the outcome; empty if the call returns none
+ * @param returnsOutcome whether the call returns what the sends need
  */
-record InboxCode(InboxCall call, EventKey key, Optional<String> outcome) {
+record InboxCode(InboxCall call, InboxCall.Id id, EventKey key, boolean returnsOutcome) {
 
   /** Returns the cure, with these remarks as comments after its code. */
   Cure cure(List<String> remarks) {
-    String work = outcome.isPresent() ? "checks and database writes" : "database writes";
+    String work = returnsOutcome ? "checks and database writes" : "database writes";
     String adding =
         call.type().exists()
             ? ""
             : "Add the class %s with 'eoslint add-inbox' (mvn eoslint:add-inbox, gradle eoslintAddInbox). "
                 .formatted(call.type().name());
-    String sending =
-        outcome.isPresent() ? ", and then send its outcome" : key.sends() ? ", and then send" : "";
     String text =
-        "%sIn %s(), move the %s into %s()%s."
-            .formatted(adding, call.method().replaceFirst(".*\\.", ""), work, method(), sending);
-    List<String> lines = new ArrayList<>(declarations());
-    lines.addAll(inLoop(statements(work)));
-    for (String sender : call.senders()) {
+        "%sIn %s(), %smove the %s into %s()%s."
+            .formatted(
+                adding,
+                call.method(),
+                call.joined().isPresent() ? "inside the transaction, " : "",
+                work,
+                method(),
+                ending());
+    List<String> lines = new ArrayList<>(preparations());
+    lines.addAll(statements(work));
+    for (String sender : call.sends().withinWork()) {
       lines.add("// Move the sends out of %s(): a retry skips the lambda".formatted(sender));
+    }
+    if (id.hasOtherCallers()) {
+      lines.add("// Callers without a record need a copy of %s() as it is".formatted(call.method()));
     }
     remarks.forEach(remark -> lines.add("// " + remark));
     return Cure.inJava(text, String.join("\n", lines), call.needs()).calling(call.type());
   }
 
   private String method() {
-    return call.field().name() + (outcome.isPresent() ? ".once" : ".runOnce");
+    return call.field().name() + (returnsOutcome ? ".once" : ".runOnce");
   }
 
-  private List<String> declarations() {
+  private boolean sendsItself() {
+    return key.sends() && call.sends().sender() == Sender.SAME_METHOD;
+  }
+
+  private String ending() {
+    if (returnsOutcome) {
+      return sendsItself() ? ", and then send its outcome" : ", and return its outcome";
+    }
+    return sendsItself() ? ", and then send" : "";
+  }
+
+  private List<String> preparations() {
     List<String> lines = new ArrayList<>();
     if (!call.field().exists()) {
       lines.add(
@@ -52,13 +70,22 @@ record InboxCode(InboxCall call, EventKey key, Optional<String> outcome) {
                   call.field().name(),
                   call.method().replaceFirst("\\.[^.]*$", "")));
     }
-    call.id()
-        .parameter()
+    String listener = key.flow().map(flow -> flow.origin().name()).orElse(call.method());
+    id.batchParameter()
         .ifPresent(
-            parameter ->
-                lines.add("// Add a parameter to %s(): %s".formatted(call.method(), parameter)));
-    if (call.id().batch() && call.id().code().isEmpty()) {
-      lines.add("// Without an event id, receive ConsumerRecords and use topic-partition-offset");
+            batch -> lines.add("// Change the parameter of %s() to: %s".formatted(listener, batch)));
+    id.receivers().forEach(method -> lines.add(EventKey.parameterOf(method, id.record())));
+    for (InboxCall.Joined joined : call.joined().stream().toList()) {
+      if (joined.method().isEmpty()) {
+        lines.add("// Inside the callback of the TransactionTemplate:");
+      } else if (joined.rollback().isPresent()) {
+        lines.add(
+            "// Add to the @Transactional of %s(): %s"
+                .formatted(joined.method().get(), joined.rollback().get()));
+      }
+    }
+    if (id.inBatch()) {
+      lines.add("// For each record of the batch:");
     }
     return lines;
   }
@@ -68,30 +95,23 @@ record InboxCode(InboxCall call, EventKey key, Optional<String> outcome) {
     lines.add(
         "%s%s(%s, () -> {"
             .formatted(
-                outcome.map("String %s = "::formatted).orElse(""),
-                method(),
-                key.of(call.id().code().map(EventId::code))));
+                returnsOutcome ? "String " + call.outcome() + " = " : "", method(), arguments()));
     lines.add("  <" + work + ">");
-    if (outcome.isPresent()) {
-      lines.addAll(List.of("  return <the outcome>;", "});", "<send the outcome>"));
+    if (returnsOutcome) {
+      lines.addAll(
+          List.of(
+              "  return <the outcome>;",
+              "});",
+              sendsItself() ? "<send the outcome>" : "<return the outcome>"));
     } else {
-      lines.addAll(key.sends() ? List.of("});", "<sends>") : List.of("});"));
+      lines.addAll(sendsItself() ? List.of("});", "<sends>") : List.of("});"));
     }
     return lines;
   }
 
-  private List<String> inLoop(List<String> statements) {
-    List<String> lines = new ArrayList<>();
-    if (call.id().loop().isPresent()) {
-      lines.add(call.id().loop().get() + " {");
-      statements.forEach(line -> lines.add("  " + line));
-      lines.add("}");
-    } else {
-      if (call.id().batch()) {
-        lines.add("// For each record of the batch:");
-      }
-      lines.addAll(statements);
-    }
-    return lines;
+  private String arguments() {
+    return call.type().makesId()
+        ? "%s, \"%s\"".formatted(id.record(), id.step())
+        : "\"%s:\" + %s".formatted(id.step(), RecordVariable.positionOf(id.record()));
   }
 }

@@ -6,22 +6,27 @@ import java.util.Optional;
 /**
  * The names and clients of a flow's own code, from which its fixes are written as code.
  *
- * @param eventId the id of the record, in the method that receives it
+ * @param record the variable with the position of the record, in the method that receives it
  * @param database the relational database that the flow uses; empty if none is seen
  * @param calls its effects that are not safe to repeat by themselves
  */
 @Internal
-public record FixContext(Optional<EventId> eventId, Optional<Database> database, List<Call> calls) {
+public record FixContext(Optional<RecordVariable> record, Optional<Database> database, List<Call> calls) {
   public static final FixContext NONE =
       new FixContext(Optional.empty(), Optional.empty(), List.of());
 
   /**
-   * What identifies a record.
+   * A variable that holds the record or its metadata.
    *
-   * @param code an expression with the user's variables
-   * @param isOffset whether it is the record's position, for want of an id in the event
+   * @param exists whether the code has it, or must add it as a parameter
    */
-  public record EventId(String code, boolean isOffset) {}
+  public record RecordVariable(String name, boolean exists) {
+    /** Returns an expression for what identifies a retry, also after a topic is created anew. */
+    public static String positionOf(String record) {
+      return "%1$s.topic() + \"-\" + %1$s.partition() + \"-\" + %1$s.offset() + \"@\" + %1$s.timestamp()"
+          .formatted(record);
+    }
+  }
 
   /** The SQL dialects whose differences matter. */
   public enum SqlDialect {
@@ -41,7 +46,7 @@ public record FixContext(Optional<EventId> eventId, Optional<Database> database,
   /**
    * An effect, on one way to it.
    *
-   * @param eventId an expression for the id of the record, in the method of the call
+   * @param record the variable with the position of the record, if the method of the call has one
    * @param receiver the variable at the start of its chain of calls
    * @param argument its first argument, if that is a variable
    * @param inLoop whether a loop makes it several times for one record
@@ -52,7 +57,7 @@ public record FixContext(Optional<EventId> eventId, Optional<Database> database,
    */
   public record Call(
       Effect effect,
-      Optional<String> eventId,
+      Optional<String> record,
       Optional<String> receiver,
       Optional<String> argument,
       boolean inLoop,

@@ -7,13 +7,12 @@ import java.util.Optional;
 /**
  * How a listener would call the {@link InboxClass}, in the names of its code.
  *
- * @param method the method that makes the call, which holds all writes and sends
+ * @param method the method that makes the call
  * @param field the field for the inbox in the class of that method
+ * @param id empty if the code cannot be given a record whose position identifies a retry
  * @param outcome a free name for the outcome
- * @param decidesSends whether a send may depend on what the database answers
- * @param joins whether a transaction of the database is open around the method
- * @param senders the methods that the work calls, and that also send
- * @param apart the method in which a write leaves the caller's transaction, if one does
+ * @param joined the transaction of the database that is open at the call
+ * @param obstacle why the call would change the work, or miss a write
  * @param accesses where the code of the project reads or writes the database for the listener
  */
 @Internal
@@ -21,12 +20,11 @@ public record InboxCall(
     InboxClass type,
     String method,
     Field field,
-    Id id,
+    Optional<Id> id,
     String outcome,
-    boolean decidesSends,
-    boolean joins,
-    List<String> senders,
-    Optional<String> apart,
+    Sends sends,
+    Optional<Joined> joined,
+    Optional<InboxObstacle> obstacle,
     List<Need> needs,
     List<Site> accesses) {
 
@@ -40,16 +38,44 @@ public record InboxCall(
   public record Field(String name, boolean exists) {}
 
   /**
-   * The id of the record.
+   * What the class makes the id from.
    *
-   * @param code its expression; empty if the code offers none
-   * @param parameter the declaration of a parameter that the listener has to add for it
-   * @param batch whether the listener gets many records
-   * @param loop the head of a loop over them, if the work is in none yet
+   * @param record the variable with the record
+   * @param step a name that no other call of the listener has
+   * @param receivers the methods that need a parameter for the record, outermost first
+   * @param hasOtherCallers whether other code calls the last of them too
+   * @param inBatch whether the call goes into a loop over the records
+   * @param batchParameter what replaces the listener's list of payloads
    */
   public record Id(
-      Optional<FixContext.EventId> code,
-      Optional<String> parameter,
-      boolean batch,
-      Optional<String> loop) {}
+      String record,
+      String step,
+      List<String> receivers,
+      boolean hasOtherCallers,
+      boolean inBatch,
+      Optional<String> batchParameter) {}
+
+  /**
+   * How the sends relate to the work.
+   *
+   * @param needOutcome whether one may depend on what the database answers
+   * @param withinWork the methods that the work calls, and that also send
+   */
+  public record Sends(boolean needOutcome, Sender sender, List<String> withinWork) {}
+
+  /** Which code sends after the call. */
+  public enum Sender {
+    SAME_METHOD,
+    CALLER,
+    /** The caller of a method that returns nothing, and so needs no outcome. */
+    CALLER_WITHOUT_RESULT
+  }
+
+  /**
+   * A transaction that the call joins.
+   *
+   * @param method the method that declares it; empty for a template
+   * @param rollback the attribute that it needs in order to roll back on a checked exception
+   */
+  public record Joined(Optional<String> method, Optional<String> rollback) {}
 }

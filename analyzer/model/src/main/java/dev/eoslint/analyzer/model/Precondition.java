@@ -16,8 +16,11 @@ public enum Precondition {
   /** An inbox covers one database, on which it opens its transaction. */
   WRITES_TO_ONE_DATABASE("the writes go to the primary database"),
 
-  /** A write in a new transaction, or on a connection of its own, commits without the inbox. */
-  WRITES_JOIN_TRANSACTION("the writes join the caller's transaction"),
+  /** An inbox must cover each write, and change neither when nor whether it commits. */
+  WORK_STAYS_THE_SAME("the writes commit as before"),
+
+  /** The copy on a retry topic has another position, and a batch of writes has many. */
+  RECORD_HAS_POSITION("a retry gets the same record"),
 
   /** A transaction is bound to its thread, so it does not cover work that is handed to another. */
   WORK_ON_LISTENER_THREAD("the listener does its work on its own thread"),

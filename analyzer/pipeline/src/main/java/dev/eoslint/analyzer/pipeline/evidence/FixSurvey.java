@@ -6,17 +6,19 @@ import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.facts.CallMeanings;
 import dev.eoslint.analyzer.facts.CallMeanings.Place;
 import dev.eoslint.analyzer.facts.Event;
+import dev.eoslint.analyzer.facts.Occurrence;
 import dev.eoslint.analyzer.facts.TransactionBoundary;
 import dev.eoslint.analyzer.facts.Transactions;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
-import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.FailureDomain;
 import dev.eoslint.analyzer.model.FixContext;
 import dev.eoslint.analyzer.model.Precondition.Answer;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.pipeline.inbox.InboxSurvey;
+import dev.eoslint.analyzer.pipeline.inbox.Records;
 import dev.eoslint.analyzer.pipeline.program.Accesses;
 import dev.eoslint.analyzer.pipeline.program.FlowCode;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -27,7 +29,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Finds the {@link FixContext} of a flow. */
 record FixSurvey(FlowCode code, StoreSetup stores) {
@@ -36,7 +37,7 @@ record FixSurvey(FlowCode code, StoreSetup stores) {
     Site declaration = code.flow().origin().declaration();
     List<Event> work =
         code.events(event -> event.isWorkOrUnseenWork() || event.what() instanceof Event.Judged)
-            .filter(event -> wayTo(event).anyMatch(declaration::contains))
+            .filter(event -> event.isWithin(declaration))
             .toList();
     return work.stream()
         .findFirst()
@@ -46,7 +47,7 @@ record FixSurvey(FlowCode code, StoreSetup stores) {
   }
 
   private FixContext of(MethodSymbol entry, List<Event> work) {
-    EventIds ids = new EventIds(entry, code.trace().handling().retriesCopies());
+    Records records = new Records(entry, code.trace().handling().retriesCopies());
     Map<Place, FixContext.Call> calls = new LinkedHashMap<>();
     List<Event> relational = new ArrayList<>();
     Event first = work.get(work.size() - 1);
@@ -59,12 +60,12 @@ record FixSurvey(FlowCode code, StoreSetup stores) {
             && effect.repetition() != Effect.Repetition.SAME_END_STATE) {
           first = calls.isEmpty() ? event : first;
           calls.computeIfAbsent(
-              Place.of(event.site(), event.frame()), place -> callOf(effect, event, ids));
+              Place.of(event.site(), event.frame()), place -> callOf(effect, event, records));
         }
       }
     }
     return new FixContext(
-        ids.inEntry(placeInEntry(first)),
+        records.inEntry(placeInEntry(first)),
         relational.stream()
             .findFirst()
             .or(
@@ -76,7 +77,7 @@ record FixSurvey(FlowCode code, StoreSetup stores) {
                                 changesEntity()
                                     || (!calls.isEmpty()
                                         && stores.dialect() != FixContext.SqlDialect.OTHER)))
-            .map(access -> database(ids, access, work)),
+            .map(access -> database(records, access)),
         List.copyOf(calls.values()));
   }
 
@@ -89,22 +90,17 @@ record FixSurvey(FlowCode code, StoreSetup stores) {
         .anyMatch(write -> write.store().startsWith(FailureDomain.RELATIONAL_DATABASE.name()));
   }
 
-  static Stream<Site> wayTo(Event event) {
-    return Stream.concat(
-        event.frame().path().stream().map(CallStep::site), Stream.of(event.site()));
-  }
-
   private Site placeInEntry(Event event) {
-    return wayTo(event)
+    return Occurrence.of(event).way().stream()
         .filter(code.flow().origin().declaration()::contains)
         .findFirst()
         .orElseThrow();
   }
 
-  private FixContext.Call callOf(Effect effect, Event event, EventIds ids) {
+  private FixContext.Call callOf(Effect effect, Event event, Records records) {
     Site site = event.site();
     Frame frame = event.frame();
-    Optional<Expression> start = Syntax.receiverAt(site, frame).map(EventIds::startOf);
+    Optional<Expression> start = Syntax.receiverAt(site, frame).map(FixSurvey::startOf);
     Optional<String> receiver = start.flatMap(Expression::variableName);
     Optional<TypeSymbol> client =
         start
@@ -112,16 +108,10 @@ record FixSurvey(FlowCode code, StoreSetup stores) {
             .flatMap(field -> field.type().symbol());
     return new FixContext.Call(
         effect,
-        Syntax.methodAround(site, frame)
-            .flatMap(
-                method ->
-                    method.equals(ids.entry())
-                        ? ids.inEntry(site)
-                        : ids.inCallee(method, placeInEntry(event)))
-            .map(FixContext.EventId::code),
+        Syntax.methodAround(site, frame).flatMap(method -> records.positionIn(method, site)),
         receiver,
         Syntax.argumentsAt(site, frame).findFirst().flatMap(Expression::variableName),
-        isInLoop(event, ids),
+        isInLoop(event, records),
         effect.kind() == EffectKind.DOCUMENT && client.filter(FixSurvey::expires).isPresent(),
         effect.kind() == EffectKind.HTTP
             && client.stream()
@@ -132,6 +122,15 @@ record FixSurvey(FlowCode code, StoreSetup stores) {
                                 method -> type.annotationTypes(method.declaration().annotations())))
                 .anyMatch(name -> name.startsWith("org.springframework.web.")),
         client.map(FixSurvey::findsByString).orElse(Answer.UNKNOWN));
+  }
+
+  /** Returns what a chain of calls starts with. */
+  private static Expression startOf(Expression chain) {
+    Expression start = chain;
+    while (start instanceof Expression.Call call && call.scope().isPresent()) {
+      start = call.scope().get();
+    }
+    return start;
   }
 
   private static Answer findsByString(TypeSymbol repository) {
@@ -146,7 +145,7 @@ record FixSurvey(FlowCode code, StoreSetup stores) {
     return answer;
   }
 
-  private static boolean isInLoop(Event event, EventIds ids) {
+  private static boolean isInLoop(Event event, Records records) {
     return event.frame().iterations().stream()
         .filter(
             round ->
@@ -156,10 +155,10 @@ record FixSurvey(FlowCode code, StoreSetup stores) {
                     .isEmpty())
         .anyMatch(
             round ->
-                ids.entry()
+                records.entry()
                     .find(Statement.Loop.class)
                     .noneMatch(
-                        loop -> loop.site().equals(round.loop()) && ids.isOverRecords(loop)));
+                        loop -> loop.site().equals(round.loop()) && records.isOverRecords(loop)));
   }
 
   /** Returns whether the objects of a repository are Redis hashes with a time to live. */
@@ -178,17 +177,12 @@ record FixSurvey(FlowCode code, StoreSetup stores) {
                         .anyMatch(field -> field.hasAnnotation("TimeToLive")));
   }
 
-  private FixContext.Database database(EventIds ids, Event access, List<Event> work) {
-    MethodSymbol entry = ids.entry();
+  private FixContext.Database database(Records records, Event access) {
+    MethodSymbol entry = records.entry();
     Optional<Site> opened =
         Transactions.around(access.frame()).database().map(TransactionBoundary::site);
-    boolean ofSpring =
-        entry
-            .owner()
-            .annotationTypes(entry.declaration().annotations())
-            .anyMatch(name -> name.startsWith("org.springframework.kafka."));
     return new FixContext.Database(
         entry.annotationsWithOwner().anyMatch(each -> opened.equals(Optional.of(each.site()))),
-        ofSpring ? new InboxSurvey(code, ids, work, access).find(stores) : Optional.empty());
+        records.isOfSpring() ? new InboxSurvey(code, records, stores).find() : Optional.empty());
   }
 }

@@ -151,7 +151,10 @@ record GuardAssumptions(FlowCode code, Effect effect, Event event) {
         : Stream.empty();
   }
 
-  /** Returns whether the write is in one transaction with a write that {@code check} looks for. */
+  /**
+   * Returns whether the write is in one transaction with a write that {@code check} looks for. An
+   * insert whose duplicate is caught is its own mark.
+   */
   private boolean commitsWithMarksOf(Site check) {
     Optional<UnitOfWork> unit = UnitOfWork.around(event.frame());
     String database = meanings().databaseAt(Place.of(event.site(), event.frame()));
@@ -166,7 +169,11 @@ record GuardAssumptions(FlowCode code, Effect effect, Event event) {
         && meanings()
             .accesses()
             .filter(
-                place -> meanings().writeAt(place).filter(it -> isChecked(it, checks)).isPresent())
+                place ->
+                    meanings()
+                        .writeAt(place)
+                        .filter(it -> isChecked(it, checks) || place.site().equals(check))
+                        .isPresent())
             .filter(mark -> mayBeSame(meanings().databaseAt(mark), database))
             .anyMatch(
                 mark ->

@@ -10,6 +10,8 @@ import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.FailureDomain;
 import dev.eoslint.analyzer.pipeline.program.Accesses;
 import dev.eoslint.analyzer.pipeline.program.FlowCode;
+import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -58,13 +60,33 @@ record DatabaseAccess(
         .filter(call -> call.at().isWithin(code.flow().origin().declaration()));
   }
 
+  /** Returns whether it is a write whose repeat may change the database again. */
+  boolean mayRepeat() {
+    return writes
+        && effect.filter(it -> it.repetition() != Effect.Repetition.SAME_END_STATE).isPresent();
+  }
+
+  /** Returns whether it is a write that may give a lookup another answer. */
+  boolean mayChange(DatabaseAccess lookup) {
+    return writes && (store.equals(lookup.store) || !hasNamedStore() || !lookup.hasNamedStore());
+  }
+
+  private boolean hasNamedStore() {
+    return !store.isEmpty() && !store.endsWith(":");
+  }
+
   /** Returns whether it calls JPA, Hibernate or a repository of Spring Data. */
   boolean isOfEntities() {
     return Stream.concat(
             Stream.of(client),
-            at.frame().type().project().type(client).stream()
-                .flatMap(type -> type.superTypeNames().stream()))
+            declared(client, at).stream().flatMap(TypeSymbol::allSuperTypes).map(JavaType::name))
         .anyMatch(type -> ENTITY_CLIENTS.stream().anyMatch(type::startsWith));
+  }
+
+  /** Returns the type of this name, if the project declares it. */
+  static Optional<TypeSymbol> declared(String type, Occurrence user) {
+    TypeSymbol caller = user.frame().type();
+    return caller.project().type(type, caller.file());
   }
 
   private static Effect theWrite(Effect one, Effect other) {

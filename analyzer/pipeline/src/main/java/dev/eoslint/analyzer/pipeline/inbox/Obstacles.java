@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.checker.program.AroundAdvice.Propagation;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.facts.Occurrence;
 import dev.eoslint.analyzer.model.InboxObstacle;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionManagers.Store;
 import dev.eoslint.analyzer.pipeline.program.Surroundings;
 import dev.eoslint.analyzer.pipeline.program.Surroundings.Attempt;
@@ -81,13 +82,15 @@ record Obstacles(Work work, Store manager, Optional<Transaction> joined) {
                 LaterThrow.after(write, work.mayHold())
                     .filter(later -> !later.rollsBack(transaction) || isCaughtIn(transaction, write)))
         .findFirst()
-        .map(
-            later ->
-                new InboxObstacle(
-                    later.site(),
-                    "The transaction commits after the exception at %s, but the inbox stores no id for the writes before it."
-                        .formatted(later.site().briefly()),
-                    "Store a rejection as the outcome in that transaction, and throw it afterward."));
+        .map(later -> keptWriteAt(later.site()));
+  }
+
+  static InboxObstacle keptWriteAt(Site site) {
+    return new InboxObstacle(
+        site,
+        "The transaction commits despite the exception at %s, but without the id of the writes before it."
+            .formatted(site.briefly()),
+        "Store a rejection as the outcome, and throw it afterward, since that transaction commits despite it.");
   }
 
   /** Returns whether code between the call of the inbox and the commit goes on after an exception. */

@@ -11,6 +11,7 @@ import dev.eoslint.analyzer.pipeline.program.Surroundings.Attempt;
 import dev.eoslint.analyzer.pipeline.program.Surroundings.Layer;
 import dev.eoslint.analyzer.pipeline.program.Surroundings.Transaction;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -91,7 +92,7 @@ record OwnTransaction(Work work) {
           layer.advice().noRollbackFor().isEmpty()
               && method
                   .map(it -> work.code().advisers().stream().noneMatch(a -> a.tunesTransaction(it)))
-                  .orElseGet(this::hasPlainTemplates);
+                  .orElseGet(() -> hasPlainTemplates(access));
     };
   }
 
@@ -103,10 +104,20 @@ record OwnTransaction(Work work) {
         .allMatch(write -> work.transactionsAt(write).stream().anyMatch(Transaction::isSeparate));
   }
 
-  private boolean hasPlainTemplates() {
+  /** Returns whether neither the classes around an access nor a configuration tune a template. */
+  private boolean hasPlainTemplates(Occurrence access) {
+    List<TypeSymbol> users =
+        access.frame().entered().stream()
+            .map(MethodSymbol::owner)
+            .filter(type -> work.inbox().filter(type.declaration().site()::equals).isEmpty())
+            .toList();
     return Stream.of("setIsolationLevel", "setIsolationLevelName", "setTimeout")
         .flatMap(work.project()::typesMentioning)
-        .noneMatch(type -> type.fileText().contains("TransactionTemplate") && type.methods("purge", 1).isEmpty());
+        .filter(type -> type.fileText().contains("TransactionTemplate"))
+        .noneMatch(
+            type ->
+                users.contains(type)
+                    || type.declaredMethods(method -> method.hasAnnotation("Bean")).findAny().isPresent());
   }
 
   /** Returns the handlers after which the transaction could not go on, or which a flush would miss. */
@@ -150,7 +161,7 @@ record OwnTransaction(Work work) {
 
   /** Returns the exceptions that would undo a write which has committed before them. */
   private Stream<InboxObstacle> rejections() {
-    return work.writes()
+    return work.committedWrites()
         .flatMap(
             write -> {
               List<Transaction> inner = work.transactionsAt(write.at());

@@ -77,6 +77,12 @@ record Work(
     return accesses.stream().filter(DatabaseAccess::writes);
   }
 
+  /** Returns the writes that commit without the inbox, unlike the change of a detached entity. */
+  Stream<DatabaseAccess> committedWrites() {
+    return writes()
+        .filter(write -> !write.client().isEmpty() || !transactionsAt(write.at()).isEmpty());
+  }
+
   /** Returns its library calls, sorted by the calls that lead to them. */
   Stream<Call> calls() {
     return DatabaseAccess.callsOf(code)
@@ -104,7 +110,7 @@ record Work(
 
   /** Returns whether a write can come before a call, also in an earlier round of a loop. */
   boolean writesBefore(Occurrence call) {
-    return writes()
+    return committedWrites()
         .map(DatabaseAccess::at)
         .anyMatch(
             write ->

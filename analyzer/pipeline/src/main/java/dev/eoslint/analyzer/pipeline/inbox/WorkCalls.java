@@ -131,7 +131,7 @@ record WorkCalls(Work work) {
     return isAccess(call.at())
         || isOfDatabase(type)
         || !type.contains(".")
-        || work.project().type(type).isPresent()
+        || DatabaseAccess.declared(type, call.at()).isPresent()
         || startsWithAny(type, NEUTRAL)
         || (HARMLESS.contains(type) && (!isSensitive(type) || !isDropped(call.site())));
   }
