@@ -36,7 +36,6 @@ record Billing(Path root, boolean jpa) {
   private static final String IMPORTS =
       """
       package shop;
-      import jakarta.persistence.*;
       import java.io.IOException;
       import java.nio.file.*;
       import java.util.*;
@@ -129,7 +128,8 @@ record Billing(Path root, boolean jpa) {
                     ? "invoices.save(new Invoice(order.customer()));"
                     : "jdbc.update(\"UPDATE accounts SET points = points + 1 WHERE id = ?\", order.customer());")
             .replace("SEND", "kafka.send(\"billed\", order.customer());");
-    write("src/main/java/shop/Billing.java", IMPORTS + code.replace("; ", ";\n"));
+    String imports = IMPORTS + (jpa ? "import jakarta.persistence.*;\n" : "");
+    write("src/main/java/shop/Billing.java", imports + code.replace("; ", ";\n"));
     return this;
   }
 

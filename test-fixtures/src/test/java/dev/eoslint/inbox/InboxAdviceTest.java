@@ -21,6 +21,9 @@ final class InboxAdviceTest {
         public boolean pay(Order order) { ADD return order.price() > 0; }
         public void chargeTo(String customer) { jdbc.update("UPDATE accounts SET points = points + 1 WHERE id = ?", customer); kafka.send("billed", customer); }
         @Transactional(propagation = Propagation.REQUIRES_NEW) public void apart(Order order) { ADD }
+        @Transactional public void book(Order order) { ADD }
+        @Transactional public boolean decide(Order order) throws IOException { ADD return order.price() > 0; }
+        public void forward(Order order) { other.book(order); } @Autowired Till other;
       }
       """;
 
@@ -33,15 +36,17 @@ final class InboxAdviceTest {
     assertThat(finding.fix())
         .isEqualTo(
             "Add the class KafkaInbox with 'eoslint add-inbox' (mvn eoslint:add-inbox, gradle eoslintAddInbox)."
-                + " In bill(), move the database writes into inbox.runOnce(), and then send.");
+                + " In Billing.bill(), move the database writes into inbox.runOnce(), and then send.");
     assertThat(codeOf(finding))
         .isEqualTo(
             """
             @Autowired private KafkaInbox inbox; // a new field of Billing
-            inbox.runOnce("Billing.bill:" + order.eventId(), () -> {
+            // Add a parameter to Billing.bill(): ConsumerRecord<?, ?> record
+            inbox.runOnce(record, "Billing.bill", () -> {
               <database writes>
             });
-            <sends>""");
+            <sends>
+            // If producers may publish an event twice, pass its own id in place of the record""");
   }
 
   @ParameterizedTest
@@ -49,12 +54,11 @@ final class InboxAdviceTest {
       delimiter = '|',
       textBlock =
           """
-          void bill(Order order) { KNOWN ADD SEND }                                | order.eventId() + "@" + record.partition() + "-" + record.offset() | for which nothing is sent
-          void bill(Order order, ConsumerRecord<?, ?> in) { KNOWN ADD SEND }       | order.eventId() + "@" + in.partition() + "-" + in.offset()         | for which nothing is sent
-          void bill(List<Order> all) { for (Order order : all) { KNOWN ADD SEND } } | order.eventId(), ()                                               | then sends twice
+          void bill(Order order) { KNOWN ADD SEND }                          | .once(record, "Billing.bill",
+          void bill(Order order, ConsumerRecord<?, ?> in) { KNOWN ADD SEND } | .once(in, "Billing.bill",
+          void bill(List<Order> all) { for (Order order : all) { KNOWN ADD SEND } } | .once(record, "Billing.bill",
           """)
-  void leavesAnEventThatIsPublishedTwiceToTheCheckOfTheListener(
-      String listener, String id, String remark) throws IOException {
+  void leavesAnEventThatIsPublishedTwiceToTheCheckOfTheListener(String listener, String call) throws IOException {
     String known =
         "if (jdbc.update(\"INSERT INTO seen (id) VALUES (?) ON CONFLICT DO NOTHING\", order.eventId()) == 0) { %s; }"
             .formatted(listener.contains("for (") ? "continue" : "return");
@@ -64,7 +68,7 @@ final class InboxAdviceTest {
     assertThat(service.failing())
         .filteredOn(finding -> finding.rule().equals("duplicate-check-skips-send"))
         .singleElement()
-        .satisfies(finding -> assertThat(codeOf(finding)).contains(".once(", id, remark));
+        .satisfies(finding -> assertThat(codeOf(finding)).contains(call, "for which nothing is sent"));
   }
 
   @ParameterizedTest
@@ -78,12 +82,23 @@ final class InboxAdviceTest {
           @Transactional public void bill(Order order) { try { ADD SEND } catch (Refusal low) { kafka.send("no", ""); } } | Return a rejection as the outcome
           void bill(Order order) { if (till.pay(order)) { SEND } }                                | String outcome = inbox.once(
           void bill(Order order) { till.charge(order); }                                          | a new field of Till
-          void bill(Order order) { till.chargeTo(order.customer()); }                             | Move the sends out of Till.chargeTo()
+          void bill(Order order) { till.chargeTo(order.customer()); ADD }                         | Move the sends out of Till.chargeTo()
           void bill(String record) { till.chargeTo(record); }                                     | Add a parameter to Billing.bill(): ConsumerRecord<?, ?> record2
-          void bill(List<Order> all) { all.forEach(order -> { ADD }); }                           | for (Order record : all) {
-          void bill(ConsumerRecords<String, Order> all) { all.forEach(in -> { Order order = in.value(); ADD }); } | record.value().eventId()
+          void bill(Order order, org.springframework.kafka.listener.adapter.ConsumerRecordMetadata at) { ADD } | ConsumerRecord<?, ?> record
+          void bill(List<Order> all) { all.forEach(order -> { ADD }); }                           | Change the parameter of Billing.bill() to: List<ConsumerRecord<?, Order>> records
+          void bill(ConsumerRecords<String, Order> all) { all.forEach(in -> { Order order = in.value(); ADD }); } | runOnce(in, "Billing.bill"
           void bill(List<Order> all) { for (Order order : all) { ADD } }                          | For each record of the batch
-          void bill(List<String> all) { for (String id : all) { till.chargeTo(id); } }            | receive ConsumerRecords
+          void bill(Order order) { till.book(order); SEND }                                       | Add a parameter to Till.book(): ConsumerRecord<?, ?> record
+          void bill(Order order) { till.book(order); SEND }                                       | Callers without a record need a copy of Till.book()
+          void bill(Order order) { till.forward(order); SEND }                                    | Add a parameter to Till.forward()
+          void bill(Order order) { till.apart(order); SEND }                                      | runOnce(record, "Till.apart"
+          void bill(Order order) throws IOException { if (till.decide(order)) { SEND } }          | <return the outcome>
+          void bill(Order order) throws IOException { if (till.decide(order)) { SEND } }          | @Transactional of Till.decide(): rollbackFor = IOException.class
+          @jakarta.transaction.Transactional public void bill(Order order) throws IOException { ADD } | rollbackOn = IOException.class
+          void bill(Order order) { till.book(order); ADD SEND }                                   | runOnce(record, "Billing.bill"
+          void bill(Order order) { for (String item : order.items()) { till.book(order); } }      | runOnce(record, "Billing.bill"
+          void bill(Order order) { if (jdbc.queryForObject("SELECT points FROM accounts", Long.class) > 0) { till.book(order); } SEND } | once(record, "Billing.bill"
+          void bill(Order order) { tx.executeWithoutResult(status -> { ADD }); SEND } @Autowired org.springframework.transaction.support.TransactionTemplate tx; | Inside the callback of the TransactionTemplate
           """)
   void fitsTheCallToTheListener(String listener, String part) throws IOException {
     assertThat(codeOf(findingOf(listener))).contains(part);
@@ -95,8 +110,10 @@ final class InboxAdviceTest {
       textBlock =
           """
           void bill(Order order) { CompletableFuture.runAsync(() -> { ADD }); }                   | on the listener's own thread
-          void bill(Order order) { till.apart(order); SEND }                                      | Inside the separate transaction of Till.apart()
-          void bill(Order order) throws Exception { db.getConnection().prepareStatement("UPDATE tills SET sum = sum + 1").executeUpdate(); } @Autowired DataSource db; | Inside the separate transaction of Billing.bill()
+          void bill(Order order) { till.apart(order); ADD SEND }                                  | The writes of Till.apart() commit on their own
+          void bill(Order order) { retries.run(() -> { ADD }); } @Autowired vendor.Retries retries; | on the listener's own thread
+          void bill(List<Order> all) { Order order = all.get(0); ADD }                            | In one transaction of the database
+          void bill(Order order) throws Exception { db.getConnection().prepareStatement("UPDATE tills SET sum = sum + 1").executeUpdate(); } @Autowired DataSource db; | The writes of Billing.bill() commit on their own
           """)
   void givesOnlyTheGoalWhereTheWritesLeaveTheTransaction(String listener, String words)
       throws IOException {
@@ -113,18 +130,27 @@ final class InboxAdviceTest {
     assertThat(codeOf(firstWriteOf(new Billing(root, false).listening(catching, ""))))
         .contains("Return a rejection as the outcome");
 
-    String apart = "void bill(Order order) { till.apart(order); SEND } @Autowired Till till;";
+    String apart = "void bill(Order order) { till.apart(order); ADD SEND } @Autowired Till till;";
     assertThat(firstWriteOf(new Billing(root, false).listening(apart, TILL)).remedy().snippet())
         .isEmpty();
   }
 
-  @Test
-  void statesThatAnUnknownLibraryMustKeepTheThread() throws IOException {
-    assertThat(
-            findingOf(
-                    "void bill(Order order) { retries.run(() -> { ADD }); } @Autowired vendor.Retries retries;")
-                .fix())
-        .endsWith("this assumes that the listener does its work on its own thread.");
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          BY_RECORD | runOnce(record, "Billing.bill.2", ()
+          RELEASED  | runOnce("Billing.bill.2:" + record.topic() + "-" + record.partition() + "-" + record.offset() + "@" + record.timestamp(), ()
+          """)
+  void givesAWriteThatIsAddedLaterAStepOfItsOwn(Inbox inbox, String call) throws Exception {
+    String listener = "void bill(Order order) { inbox.runOnce(ID, () -> { ADD }); %s SEND }";
+    String write = "jdbc.update(\"UPDATE days SET sum = sum + 1\");";
+    Billing service = inbox.addTo(new Billing(root, false), listener.formatted(write), "");
+    assertThat(codeOf(firstWriteOf(service))).contains(call);
+
+    inbox.addTo(service, listener.formatted("inbox." + call + " -> { " + write + " });"), "");
+    assertThat(service.failing()).isEmpty();
   }
 
   @Test
@@ -180,7 +206,7 @@ final class InboxAdviceTest {
     Billing service =
         new Billing(root, true)
             .listening(
-                "void bill(Order order) { em.find(Account.class, order.customer()).credit -= 1; em.persist(new Invoice(order.customer())); } @PersistenceContext(unitName = \"ledger\") EntityManager em;",
+                "void bill(Order order) { em.persist(new Invoice(order.customer())); } @PersistenceContext(unitName = \"ledger\") EntityManager em;",
                 Billing.TWO_DATABASES
                     + "@Configuration class Ledger { @Bean LocalContainerEntityManagerFactoryBean books(Builder of, @Qualifier(\"ledgerDb\") DataSource db) { return of.dataSource(db).persistenceUnit(\"ledger\").build(); } }");
 
@@ -214,7 +240,7 @@ final class InboxAdviceTest {
         .writeInbox();
 
     service.listening(
-        "void bill(Order order) { inbox.runOnce(order.eventId(), () -> { till.charge(order); }); }"
+        "void bill(Order order) { inbox.runOnce(order.eventId(), \"bill\", () -> { till.charge(order); }); }"
             + " @Autowired Till till; @Autowired LedgerKafkaInbox inbox;",
         types);
 
@@ -239,8 +265,8 @@ final class InboxAdviceTest {
 
     Finding finding = firstWriteOf(service);
     assertThat(finding.fix())
-        .isEqualTo("In bill(), move the database writes into known.runOnce().");
-    assertThat(codeOf(finding)).startsWith("known.runOnce(");
+        .isEqualTo("In Billing.bill(), move the database writes into known.runOnce().");
+    assertThat(codeOf(finding)).contains("\nknown.runOnce(").doesNotContain("@Autowired");
   }
 
   private Finding findingOf(String listener) throws IOException {
@@ -257,6 +283,7 @@ final class InboxAdviceTest {
   }
 
   private static String codeOf(Finding finding) {
+    assertThat(finding.remedy().snippet()).as(finding.fix()).isPresent();
     return finding.remedy().snippet().orElseThrow().text();
   }
 }

@@ -100,7 +100,7 @@ final class UndecidedWritesTest {
   private Billing wrapping(String work) throws IOException {
     return listening(
         "@Autowired KafkaInbox inbox; @Autowired @Qualifier(\"ledger\") JdbcTemplate ledger; ",
-        "inbox.runOnce(\"Billing.bill:\" + order.eventId(), () -> { %s });".formatted(work));
+        "inbox.runOnce(order.eventId(), \"Billing.bill\", () -> { %s });".formatted(work));
   }
 
   private Billing listening(String fields, String work) throws IOException {

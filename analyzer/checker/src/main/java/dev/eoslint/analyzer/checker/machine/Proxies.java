@@ -89,10 +89,9 @@ record Proxies(Machine machine) {
       return nested(advice, open.get(), code);
     } else if (open.isPresent()
         && (propagation == AroundAdvice.Propagation.JOIN
+            || propagation == AroundAdvice.Propagation.JOIN_WITHOUT_MARK
             || propagation == AroundAdvice.Propagation.JOIN_IF_OPEN)) {
       return joined(advice, open.get(), code);
-    } else if (open.isPresent() && propagation == AroundAdvice.Propagation.JOIN_WITHOUT_MARK) {
-      return completed(code);
     } else if (propagation == AroundAdvice.Propagation.JOIN_IF_OPEN) {
       return code.get();
     }
@@ -175,7 +174,9 @@ record Proxies(Machine machine) {
     try {
       return completed(code);
     } catch (Thrown thrown) {
-      open.doomed |= rollsBack(advice, thrown.failure());
+      open.doomed |=
+          advice.propagation() != AroundAdvice.Propagation.JOIN_WITHOUT_MARK
+              && rollsBack(advice, thrown.failure());
       throw thrown;
     } finally {
       open.participants--;

@@ -3,11 +3,14 @@ package dev.eoslint.analyzer.dialect.effect.guard;
 import dev.eoslint.analyzer.checker.program.Selection.Criterion;
 import dev.eoslint.analyzer.dialect.effect.guard.DeletedRows.Match;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.typestate.PathFact;
+import dev.eoslint.analyzer.facts.Occurrence;
+import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.PassGrounds;
 import dev.eoslint.analyzer.model.Site;
@@ -45,6 +48,11 @@ public final class Replacements {
     }
   }
 
+  /**
+   * A delete on this path.
+   *
+   * @param cleanup the catch block around it, if that throws again
+   */
   private record Deletion(
       Store store,
       Site site,
@@ -54,7 +62,8 @@ public final class Replacements {
       Removal removal,
       Optional<UnitOfWork> unit,
       List<Site> branches,
-      boolean followsLookup)
+      boolean followsLookup,
+      Optional<Site> cleanup)
       implements PathFact {}
 
   /** A delete that Hibernate has sent to the database. */
@@ -93,7 +102,17 @@ public final class Replacements {
             OptionalBranches.around(delete.site(), delete.frame()),
             rows.found()
                 || Checks.guardsOf(delete).stream()
-                    .anyMatch(guard -> guard.check().store().is(store))));
+                    .anyMatch(guard -> guard.check().store().is(store)),
+            cleanupAround(delete)));
+  }
+
+  private static Optional<Site> cleanupAround(Invocation delete) {
+    return Syntax.methodAround(delete.site(), delete.frame()).stream()
+        .flatMap(method -> Syntax.handlersAround(delete.site(), method))
+        .map(Statement.Catch::body)
+        .filter(body -> body.site().contains(delete.site()) && Syntax.alwaysThrows(body))
+        .map(Statement::site)
+        .findFirst();
   }
 
   /** Notes that Hibernate runs the queued deletes, if one of them may be from {@code store}. */
@@ -109,6 +128,7 @@ public final class Replacements {
   public static Optional<Replacement> before(Invocation insert, Store store, NewRow row) {
     return insert.state().allStatuses(Deletion.class).stream()
         .filter(deletion -> deletion.store.is(store))
+        .filter(deletion -> deletion.cleanup.map(Occurrence.of(insert)::isWithin).orElse(true))
         .flatMap(deletion -> replacement(deletion, insert, row).stream())
         .min(
             Comparator.comparing((Replacement each) -> each.evidence.grounds().isEmpty())
