@@ -213,13 +213,13 @@ record InboxAdvice(EventKey key, KafkaApplication application) {
   }
 
   /**
-   * Returns whether the listener catches failures, and both makes requests and sends, so that a
-   * retry may decide anew what to send.
+   * Returns whether the listener catches failures, and sends after work that makes a request, so
+   * that a retry may decide anew what to send.
    */
   private boolean sendsAfterRequest() {
     return catchesExceptions()
         && key.sends()
-        && key.context().calls().stream().anyMatch(call -> call.effect().kind().isRequest());
+        && inbox().filter(call -> call.sends().afterRequest()).isPresent();
   }
 
   private boolean catchesExceptions() {

@@ -59,9 +59,10 @@ public record InboxCall(
    * How the sends relate to the work.
    *
    * @param needOutcome whether one may depend on what the database answers
+   * @param afterRequest whether the work makes a request, whose answer may decide on them
    * @param withinWork the methods that the work calls, and that also send
    */
-  public record Sends(boolean needOutcome, Sender sender, List<String> withinWork) {}
+  public record Sends(boolean needOutcome, boolean afterRequest, Sender sender, List<String> withinWork) {}
 
   /** Which code sends after the call. */
   public enum Sender {

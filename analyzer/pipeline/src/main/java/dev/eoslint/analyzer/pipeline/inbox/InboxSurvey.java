@@ -15,6 +15,7 @@ import dev.eoslint.analyzer.model.InboxObstacle;
 import dev.eoslint.analyzer.model.Precondition;
 import dev.eoslint.analyzer.model.Precondition.Answer;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.pipeline.program.Accesses;
 import dev.eoslint.analyzer.pipeline.program.FlowCode;
 import dev.eoslint.analyzer.pipeline.program.Surroundings;
 import dev.eoslint.analyzer.pipeline.program.Surroundings.Transaction;
@@ -71,6 +72,7 @@ public record InboxSurvey(FlowCode code, Records records, StoreSetup stores) {
         Records.freeName("outcome", List.of(host)),
         new InboxCall.Sends(
             sendsMayDependOn(placement.covered()),
+            code.has(event -> isRequest(event) && work.runs().test(Occurrence.of(event))),
             placeOfSends(host, joined),
             sendersCalledBy(host, placement.covered())),
         joined.map(transaction -> planned.describe(transaction, write)),
@@ -174,6 +176,10 @@ public record InboxSurvey(FlowCode code, Records records, StoreSetup stores) {
 
   private Stream<Occurrence> sends() {
     return code.events(Event::isSend).map(Occurrence::of);
+  }
+
+  private static boolean isRequest(Event event) {
+    return Accesses.effectOf(event).filter(effect -> effect.kind().isRequest()).isPresent();
   }
 
   private InboxCall.Sender placeOfSends(MethodSymbol host, Optional<Transaction> joined) {
