@@ -37,7 +37,8 @@ enum Inbox {
     }
     String field = "@Autowired KafkaInbox inbox; ";
     return service.listening(
-        spelled(listener).replace("bill(Order order)", "bill(Order order, ConsumerRecord<?, ?> record)")
+        spelled(listener)
+                .replace("bill(Order order)", "bill(Order order, ConsumerRecord<?, ?> record)")
             + field,
         spelled(types).replace("FIELDS", "FIELDS " + field));
   }

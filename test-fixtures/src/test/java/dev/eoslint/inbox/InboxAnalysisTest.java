@@ -155,8 +155,7 @@ final class InboxAnalysisTest {
   @Test
   void passesItUnderOtherNames() throws Exception {
     Billing service = with(Inbox.BY_RECORD, false, CHOOSES);
-    for (String file :
-        List.of(Billing.INBOX, "src/main/java/shop/Billing.java")) {
+    for (String file : List.of(Billing.INBOX, "src/main/java/shop/Billing.java")) {
       service.write(
           file,
           service
@@ -180,7 +179,8 @@ final class InboxAnalysisTest {
         new Billing(root, false).listening(listener.formatted(write), Billing.TWO_DATABASES);
     service.writeInbox();
     service.listening(
-        listener.formatted("inbox.runOnce(order.eventId(), \"Billing.bill\", () -> { " + write + " });")
+        listener.formatted(
+                "inbox.runOnce(order.eventId(), \"Billing.bill\", () -> { " + write + " });")
             + "@Autowired LedgerKafkaInbox inbox;",
         Billing.TWO_DATABASES);
     assertThat(service.failing()).isEmpty();
@@ -190,7 +190,8 @@ final class InboxAnalysisTest {
     assertThat(service.failing()).isNotEmpty();
   }
 
-  private Billing with(Inbox inbox, boolean jpa, String listener) throws IOException, CheckException {
+  private Billing with(Inbox inbox, boolean jpa, String listener)
+      throws IOException, CheckException {
     Billing service =
         new Billing(root, jpa)
             .with("3.5.6", listener.contains("orders") ? "spring.kafka.listener.type=batch" : "");

@@ -67,6 +67,25 @@ final class InboxFilesTest {
     assertThat(contents()).containsAllEntriesOf(before).hasSize(before.size() + 1);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "2.4.13, spring-boot-starter-jdbc, false",
+    "2.5.0, spring-boot-starter-jdbc, true",
+    "4.2.0, spring-boot-starter-jdbc, true",
+    "4.2.0, spring-boot-starter, false"
+  })
+  void awaitsMigrationsOnlyWhereTheBuildHasTheAnnotation(String boot, String starter, boolean has)
+      throws Exception {
+    Billing service =
+        new Billing(root, false)
+            .with(boot, "", "org.springframework:spring-jdbc")
+            .listening(LISTENER, "");
+    service.write("pom.xml", service.read("pom.xml").replace("spring-boot-starter-jdbc", starter));
+    service.writeInbox();
+
+    assertThat(service.read(INBOX).contains("DependsOnDatabaseInitialization")).isEqualTo(has);
+  }
+
   @Test
   void writesTheNamedMigration() throws Exception {
     Billing service = service("");

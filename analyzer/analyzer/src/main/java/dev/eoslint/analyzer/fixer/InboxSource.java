@@ -26,6 +26,9 @@ record InboxSource(InboxClass inbox) {
    */
   String java(boolean namesBean) {
     List<String> parts = new ArrayList<>(List.of("#all", isJdbc() ? "#jdbc" : "#jpa"));
+    if (inbox.awaitsMigrations()) {
+      parts.add("#boot");
+    }
     StringBuilder source = new StringBuilder();
     boolean wanted = true;
     for (String line : template().lines().toList()) {
@@ -81,6 +84,7 @@ record InboxSource(InboxClass inbox) {
             List.of(
                 "java.lang.reflect.UndeclaredThrowableException",
                 "java.sql.Connection",
+                "java.sql.SQLException",
                 "java.sql.Savepoint",
                 "java.time.Duration",
                 "org.apache.kafka.clients.consumer.ConsumerRecord",
@@ -102,6 +106,9 @@ record InboxSource(InboxClass inbox) {
                 "org.springframework.jdbc.datasource.DataSourceTransactionManager")
             : List.of(
                 jpa + "EntityManagerFactory", "org.springframework.orm.jpa.JpaTransactionManager"));
+    if (inbox.awaitsMigrations()) {
+      imports.add("org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization");
+    }
     if (inbox.qualifier().isPresent()) {
       imports.add("org.springframework.beans.factory.annotation.Qualifier");
     }

@@ -10,6 +10,8 @@ import java.util.Optional;
  * @param makesId whether its calls take the record and a step, and not a finished id
  * @param folder where it goes, relative to the root of the run
  * @param qualifier the bean of its database, unless Spring injects that by type
+ * @param awaitsMigrations whether it can ask Spring Boot to run migrations first, which lazy
+ *     initialization would put off
  */
 @Internal
 public record InboxClass(
@@ -21,7 +23,8 @@ public record InboxClass(
     String packageName,
     Client client,
     Optional<String> qualifier,
-    String table) {
+    String table,
+    boolean awaitsMigrations) {
 
   /** What it opens its transaction on. */
   public enum Client {

@@ -41,6 +41,10 @@ record InboxSetup(
   private static final Set<String> STEREOTYPES =
       Set.of("Component", "Service", "Configuration", "Controller", "RestController");
 
+  /** Parts of the names of Spring Boot's modules that bring {@code spring-boot-sql} with them. */
+  private static final List<String> SQL_MODULES =
+      List.of("jdbc", "jpa", "jooq", "flyway", "liquibase", "mybatis");
+
   private static final String TABLE = "kafka_inbox";
   private static final String OTHER_TABLE = "kafka_record_inbox";
 
@@ -71,7 +75,8 @@ record InboxSetup(
             database
                 .filter(beans -> !beans.primary())
                 .map(beans -> beans.entityManagerFactory().orElse(beans.dataSource())),
-            taken ? OTHER_TABLE : TABLE));
+            taken ? OTHER_TABLE : TABLE,
+            ordersAfterMigrations()));
   }
 
   private JavaProject project() {
@@ -147,6 +152,22 @@ record InboxSetup(
         .ownTypesMentioning("SpringBootApplication")
         .filter(type -> type.declaration().annotation("SpringBootApplication").isPresent())
         .findFirst();
+  }
+
+  /**
+   * Returns whether the build has {@code @DependsOnDatabaseInitialization}. It came with Spring
+   * Boot 2.5, and version 4 has moved it to {@code spring-boot-sql}.
+   */
+  private boolean ordersAfterMigrations() {
+    boolean hasSqlModule =
+        module.dependencies().artifacts().stream()
+            .filter(artifact -> artifact.contains("spring-boot"))
+            .anyMatch(artifact -> SQL_MODULES.stream().anyMatch(artifact::contains));
+    return stores
+        .boot()
+        .filter(version -> version.major() > 2 || (version.major() == 2 && version.minor() >= 5))
+        .filter(version -> version.major() < 4 || hasSqlModule)
+        .isPresent();
   }
 
   /** Returns JPA wherever the database has it, since only JPA's transaction covers both clients. */
