@@ -3,6 +3,7 @@ package dev.eoslint.proofs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.analyzer.check.CheckException;
+import dev.eoslint.analyzer.fixer.InboxOutcome;
 import dev.eoslint.analyzer.fixer.InboxWriter;
 import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintSettings;
@@ -66,7 +67,7 @@ record PageService(Map<String, String> files) {
     return new PageService(files);
   }
 
-  /** Returns the files that eoslint writes for the service while it does not call its inbox yet. */
+  /** Returns the inbox class and its table for the service, which does not call the class yet. */
   private static Map<String, String> inboxOf(Map<String, String> service, Path root)
       throws IOException, CheckException {
     for (Map.Entry<String, String> file : service.entrySet()) {
@@ -77,12 +78,16 @@ record PageService(Map<String, String> files) {
     }
     LintRequest request = new LintRequest(root, List.of(root), LintSettings.defaults());
     Map<String, String> written = new LinkedHashMap<>();
-    for (String file :
+    InboxOutcome outcome =
         new InboxWriter(new Linter(BuiltInRules.ruleSet()), request, any -> true)
-            .write(Progress.NONE)
-            .written()) {
+            .write(Progress.NONE);
+    for (String file : outcome.written()) {
       written.put(file, Files.readString(root.resolve(file)));
     }
+    outcome
+        .tables()
+        .forEach(
+            table -> written.put("src/main/resources/schema.sql", table.repeatableStatement()));
     return written;
   }
 
