@@ -1,35 +1,33 @@
 package dev.eoslint.stores;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.eoslint.cli.InProcess;
-import dev.eoslint.stores.Surroundings.Client;
+import dev.eoslint.stores.InboxService.Form;
+import jakarta.persistence.Entity;
+import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
+import jakarta.persistence.Id;
+import jakarta.persistence.Table;
+import jakarta.persistence.Version;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import javax.sql.DataSource;
-import org.springframework.core.io.FileSystemResource;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
 import org.springframework.orm.jpa.SharedEntityManagerCreator;
+import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
 import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * The class that {@code eoslint add-inbox} writes for a service, on the tables of its migrations.
+ * The compiled class that {@code eoslint add-inbox} has written, and the clients of its service.
  */
 final class WrittenInbox implements AutoCloseable {
 
@@ -42,62 +40,69 @@ final class WrittenInbox implements AutoCloseable {
   /** Null in the class's form for JDBC. */
   private final EntityManagerFactory entities;
 
-  WrittenInbox(Server server, Client client, DataSource database, Path root)
+  /** A row that Hibernate writes only when it flushes. */
+  @Entity(name = "Hall")
+  @Table(name = "halls")
+  static class Hall {
+    @Id int id;
+    int seats;
+    @Version int version;
+  }
+
+  WrittenInbox(InboxService service, Form form, DataSource database)
       throws IOException, ReflectiveOperationException {
     this.database = database;
-    Project project = new Trial(plainService(server, client), root).project();
-    InProcess command = InProcess.run(root, "add-inbox");
-    assertThat(command.exitCode()).as(command.err()).isZero();
-    try (Stream<Path> migrations = Files.list(project.resources().resolve("db/migration"))) {
-      migrations
-          .sorted()
-          .map(FileSystemResource::new)
-          .forEach(script -> new ResourceDatabasePopulator(script).execute(database));
-    }
     loader =
         new URLClassLoader(
-            new URL[] {Service.compile(project).toUri().toURL()}, getClass().getClassLoader());
-    entities = client.isJpa() ? entitiesOn(database) : null;
+            new URL[] {Service.compile(service.project()).toUri().toURL()},
+            getClass().getClassLoader());
+    entities = form == Form.JPA ? entitiesOn(database) : null;
     inbox =
         loader
             .loadClass("example.KafkaInbox")
             .getConstructors()[0]
-            .newInstance(client.isJpa() ? entities : database);
+            .newInstance(form == Form.JPA ? entities : database);
   }
 
-  String once(String id, Callable<String> work) throws Exception {
-    Method once =
-        Arrays.stream(inbox.getClass().getMethods())
-            .filter(method -> method.getName().equals("once"))
-            .findFirst()
-            .orElseThrow();
-    Class<?>[] type = {once.getParameterTypes()[1]};
-    try {
-      return (String)
-          once.invoke(
-              inbox, id, Proxy.newProxyInstance(loader, type, (self, run, none) -> work.call()));
-    } catch (InvocationTargetException failed) {
-      if (failed.getCause() instanceof Error error) {
-        throw error;
-      }
-      throw (Exception) failed.getCause();
-    }
+  String once(String eventId, Callable<String> work) throws Exception {
+    return once(eventId, "Billing.bill", work);
+  }
+
+  /** Calls the form for a record if {@code source} is one, and else that for an event id. */
+  String once(Object source, String step, Callable<String> work) throws Exception {
+    return (String) call("once", "Work", source, step, work);
+  }
+
+  void runOnce(Object source, String step, Callable<String> writes) throws Exception {
+    call("runOnce", "Writes", source, step, writes);
   }
 
   int purge(Duration age) throws ReflectiveOperationException {
     return (int) inbox.getClass().getMethod("purge", Duration.class).invoke(inbox, age);
   }
 
+  /** Does what Spring does at the start of the application. */
+  void start() {
+    ((SmartInitializingSingleton) inbox).afterSingletonsInstantiated();
+  }
+
   /** Inserts a payment with the service's client, and returns the outcome. */
   String pay(String outcome) {
     if (entities == null) {
-      new JdbcTemplate(database).update(INSERT);
+      jdbc().update(INSERT);
     } else {
-      SharedEntityManagerCreator.createSharedEntityManager(entities)
-          .createNativeQuery(INSERT)
-          .executeUpdate();
+      entityManager().createNativeQuery(INSERT).executeUpdate();
     }
     return outcome;
+  }
+
+  /** Returns a client that takes part in the thread's transaction. */
+  JdbcTemplate jdbc() {
+    return new JdbcTemplate(database);
+  }
+
+  EntityManager entityManager() {
+    return SharedEntityManagerCreator.createSharedEntityManager(entities);
   }
 
   /** Returns a template on a manager such as the service has. */
@@ -116,30 +121,29 @@ final class WrittenInbox implements AutoCloseable {
     loader.close();
   }
 
-  private static Surroundings plainService(Server server, Client client) {
-    return new Surroundings(
-        "3.5.6",
-        server,
-        client,
-        Surroundings.Managers.PRIMARY_DATABASE,
-        Surroundings.Visibility.PUBLIC,
-        Surroundings.Transaction.UNANNOTATED,
-        /* checked= */ false,
-        Surroundings.Decision.ALWAYS_PAID,
-        Surroundings.Input.PAYLOAD,
-        Surroundings.Local.NO_LOCAL,
-        Surroundings.Second.NO_SECOND,
-        Surroundings.SchemaTool.FLYWAY,
-        Surroundings.Reader.FOLLOWS_GATE,
-        Surroundings.Ids.UNIQUE_IDS,
-        /* laterWrite= */ false,
-        Twist.NO_TWIST);
+  private Object call(String method, String callback, Object source, String step, Callable<?> work)
+      throws Exception {
+    Class<?> type = loader.loadClass("example.KafkaInbox$" + callback);
+    Class<?> first = source instanceof ConsumerRecord ? ConsumerRecord.class : String.class;
+    Object proxy =
+        Proxy.newProxyInstance(loader, new Class<?>[] {type}, (self, run, none) -> work.call());
+    try {
+      return inbox
+          .getClass()
+          .getMethod(method, first, String.class, type)
+          .invoke(inbox, source, step, proxy);
+    } catch (InvocationTargetException failed) {
+      if (failed.getCause() instanceof Error error) {
+        throw error;
+      }
+      throw (Exception) failed.getCause();
+    }
   }
 
   private static EntityManagerFactory entitiesOn(DataSource database) {
     LocalContainerEntityManagerFactoryBean factory = new LocalContainerEntityManagerFactoryBean();
     factory.setDataSource(database);
-    factory.setPackagesToScan("example");
+    factory.setManagedTypes(PersistenceManagedTypes.of(Hall.class.getName()));
     factory.setJpaVendorAdapter(new HibernateJpaVendorAdapter());
     factory.afterPropertiesSet();
     return factory.getObject();
