@@ -181,6 +181,19 @@ final class MovedCommitTest {
   }
 
   @Test
+  void showsItsOwnStepInPlaceOfAReviewOfTheListener() throws Exception {
+    assertThat(
+            wrapped(Inbox.RELEASED, "public synchronized void charge(Order order) { DEBIT }")
+                .failing())
+        .singleElement()
+        .satisfies(
+            finding -> {
+              assertThat(finding.fix()).startsWith("Call the inbox inside the lock");
+              assertThat(finding.remedy().place()).isEmpty();
+            });
+  }
+
+  @Test
   void needsARollbackOnACheckedExceptionBetweenTheWrites() throws Exception {
     String method =
         "@Transactional%s public void charge(Order order) throws IOException { inbox.runOnce(ID, () -> { ADD Files.readString(Path.of(\"rate\")); DEBIT }); }";

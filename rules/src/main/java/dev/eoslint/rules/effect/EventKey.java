@@ -42,14 +42,19 @@ record EventKey(Optional<Flow> flow, boolean ofRecord) {
     return prefixed(idAt(effect)) + suffixOf(effect);
   }
 
-  /** Returns code that uses {@link #at}, after a line on the parameter that it may need. */
-  String withRecord(String code) {
-    return context()
-            .record()
-            .filter(record -> !record.exists())
-            .flatMap(record -> flow.map(known -> parameterOf(known.origin().name(), record.name()) + "\n"))
-            .orElse("")
-        + code;
+  /** Returns code that uses {@link #at}, after the lines on how the record gets to the call. */
+  String withRecord(Effect effect, String code) {
+    StringBuilder lines = new StringBuilder();
+    Optional<RecordVariable> record = context().record();
+    if (record.isPresent() && ownRecord(effect).isEmpty()) {
+      if (!record.get().exists()) {
+        lines.append(parameterOf(flow.orElseThrow().origin().name(), record.get().name()) + "\n");
+      }
+      if (!effect.path().isEmpty()) {
+        lines.append("// Pass '%s' on to the method of the call\n".formatted(record.get().name()));
+      }
+    }
+    return lines + code;
   }
 
   static String parameterOf(String method, String record) {
@@ -73,16 +78,14 @@ record EventKey(Optional<Flow> flow, boolean ofRecord) {
             new Remedy.Cause(known.entry(), "'%s' %s.".formatted(known.origin().name(), fault)));
   }
 
+  private Optional<String> ownRecord(Effect effect) {
+    return callOf(effect).flatMap(FixContext.Call::record);
+  }
+
   private String idAt(Effect effect) {
-    return callOf(effect)
-        .flatMap(FixContext.Call::record)
+    return ownRecord(effect)
+        .or(() -> context().record().map(RecordVariable::name))
         .map(RecordVariable::positionOf)
-        .or(
-            () ->
-                context()
-                    .record()
-                    .map(record -> RecordVariable.positionOf(record.name()))
-                    .map(id -> effect.path().isEmpty() ? id : "<pass in %s>".formatted(id)))
         .orElseGet(this::blank);
   }
 

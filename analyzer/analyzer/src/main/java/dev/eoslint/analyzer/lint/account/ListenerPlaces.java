@@ -77,7 +77,8 @@ public final class ListenerPlaces {
     PlaceMarks marks = new PlaceMarks(sources);
     for (UncheckedPlace place : UncheckedPlace.of(unchecked)) {
       Site site = place.site();
-      if (place.items().stream().allMatch(item -> item.check() == MainCheck.EFFECTS)) {
+      if (place.items().stream().allMatch(item -> item.check() == MainCheck.EFFECTS)
+          && listeners.stream().noneMatch(flow -> doubtsInboxAt(site, flow))) {
         Map<Site, String> names = new LinkedHashMap<>();
         listeners.stream()
             .filter(
@@ -104,6 +105,12 @@ public final class ListenerPlaces {
                   first -> rule.forDatabaseWrites(flow, read.application()).asWayOut()));
     }
     return new ListenerPlaces(uses, workIn(read), cures);
+  }
+
+  /** Such a call keeps its own message, since a review of what a retry does would not settle it. */
+  private static boolean doubtsInboxAt(Site place, Flow flow) {
+    return flow.grounds().gaps().stream()
+        .anyMatch(gap -> gap.kind() == Grounds.GapKind.UNPROVEN_INBOX && gap.site().equals(place));
   }
 
   private static Map<Site, Work> workIn(ReadApplication read) {
