@@ -160,7 +160,11 @@ final class Repair {
         .toList();
   }
 
+  /** Returns the Java code of a finding. A comment that suppresses it is no cure. */
   private static String javaOf(Parts finding) {
-    return finding.text("fixCodeLanguage").equals("java") ? finding.text("fixCode") : "";
+    String code = finding.text("fixCode");
+    return finding.text("fixCodeLanguage").equals("java") && !code.startsWith("// eoslint:ignore")
+        ? code
+        : "";
   }
 }
