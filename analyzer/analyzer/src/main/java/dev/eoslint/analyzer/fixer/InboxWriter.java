@@ -164,13 +164,7 @@ public record InboxWriter(
     if (wanted.isEmpty()) {
       wanted.addAll(namedBy(findings.stream()));
     }
-    if (wanted.isEmpty()) {
-      callsIn(result)
-          .map(InboxCall::type)
-          .filter(inbox -> inbox.exists() && project.isSelected(inbox.application().root()))
-          .forEach(wanted::add);
-    }
-    return wanted;
+    return wanted.isEmpty() ? new WrittenInboxes(result.sources(), project).find() : wanted;
   }
 
   /** Returns one class for each source folder and database, in the shortest package. */
@@ -198,7 +192,8 @@ public record InboxWriter(
   private static List<InboxClass> forUncheckedWrites(LintResult result, NewFiles project) {
     List<Site> unchecked =
         result.coverage().mainChecks().unchecked().stream().map(CheckedItem::site).toList();
-    return callsIn(result)
+    return result.guarantees().inspections().stream()
+        .flatMap(pipeline -> pipeline.inboxCalls().stream())
         .filter(call -> unchecked.stream().anyMatch(call::covers))
         .map(InboxCall::type)
         .filter(
@@ -206,11 +201,6 @@ public record InboxWriter(
                 project.isSelected(inbox.folder())
                     || project.isSelected(inbox.application().root()))
         .toList();
-  }
-
-  private static Stream<InboxCall> callsIn(LintResult result) {
-    return result.guarantees().inspections().stream()
-        .flatMap(pipeline -> pipeline.inboxCalls().stream());
   }
 
   /**

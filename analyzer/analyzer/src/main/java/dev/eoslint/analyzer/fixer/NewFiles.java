@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.fixer;
 
+import dev.eoslint.analyzer.knowledge.names.Folders;
 import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.ResolvedModule;
@@ -44,6 +45,15 @@ final class NewFiles {
   /** Returns whether a file or folder lies in a module that the run is for. */
   boolean isSelected(String path) {
     return isSelected(locate(path));
+  }
+
+  /** Returns the folder of the module that a file lies in. */
+  String moduleFolderOf(String path) {
+    Path module = moduleOf(locate(path));
+    return Folders.upwardsFrom(path).stream()
+        .filter(folder -> locate(folder).equals(module))
+        .findFirst()
+        .orElse("");
   }
 
   /** Returns why no source file may be added at a path, if there is a reason. */
