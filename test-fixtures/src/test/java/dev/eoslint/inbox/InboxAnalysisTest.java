@@ -139,7 +139,7 @@ final class InboxAnalysisTest {
           WHERE id = ?", outcome, id)                                                | WHERE id = ?", "paid", id)
           SET outcome = ? WHERE id = ?", outcome, id)                                | SET outcome = ? WHERE id = ?", outcome, "x" + id)
           SET outcome = ? WHERE id = ?                                               | SET note = ? WHERE id = ?
-          transaction.execute(status -> recallOrRun(id, (Work<RuntimeException>) work)) | recallOrRun(id, (Work<RuntimeException>) work)
+          transaction.execute(status -> recallOrRun(id, (Work<RuntimeException>) work, status)) | recallOrRun(id, (Work<RuntimeException>) work, null)
           catch (DuplicateKeyException known)                                        | catch (BadSqlGrammarException known)
           throw (E) wrapped.getCause();                                              | throw (E) wrapped.getCause(); } catch (RuntimeException down) { return "declined";
           """)

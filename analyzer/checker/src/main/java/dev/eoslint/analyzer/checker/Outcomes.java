@@ -17,8 +17,10 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the losses and duplicates of one scenario. It crashes the simulated run in each state that
@@ -149,6 +151,28 @@ final class Outcomes {
         && StoredColumns.agree(restart.state(), due, Integer.numberOfTrailingZeros(record));
   }
 
+  /** Returns whether a step inserts a unique row, which a handler deletes before each repeat. */
+  private static boolean isReleasedClaim(Step step, int count, int record, History history) {
+    return writeOf(step)
+        .filter(insert -> insert.change() == Step.Change.INSERT_UNIQUE)
+        .filter(
+            insert ->
+                history.events().stream()
+                        .filter(event -> event.kind() == Kind.DONE && event.records() == record)
+                        .filter(event -> event.detail() == Detail.IN_HANDLER)
+                        .flatMap(event -> writeOf(event.step()).stream())
+                        .filter(write -> write.change() == Step.Change.DELETE)
+                        .filter(delete -> delete.store().equals(insert.store()))
+                        .count()
+                    >= count - 1)
+        .isPresent();
+  }
+
+  private static Optional<Step.Write> writeOf(@Nullable Step step) {
+    return Optional.ofNullable(
+        step != null && step.action() instanceof Step.Access access ? access.write() : null);
+  }
+
   private boolean isMalformed(int record) {
     return run.struck().stream()
         .anyMatch(fault -> fault.kind() == Fault.Kind.MALFORMED && fault.records() == record);
@@ -162,7 +186,8 @@ final class Outcomes {
         (step, count) -> {
           if (count > expected.counts().getOrDefault(step, count)
               && step.mayHarmWhenRepeated()
-              && !redelivered.contains(step)) {
+              && !redelivered.contains(step)
+              && !isReleasedClaim(step, count, record, history)) {
             add(
                 new Harm(
                     new Diagnosis(history, step, record).ofRepetition(), step, record, history));
