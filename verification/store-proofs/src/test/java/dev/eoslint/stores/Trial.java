@@ -60,7 +60,6 @@ final class Trial {
   /** Runs the service before and after its repair, on the same database as in an upgrade. */
   void run(ServiceHost host) throws IOException, InterruptedException {
     Gate first = Gate.on(project.root(), "first-build");
-    host.clear(choices.server());
     Optional<Behavior> original = runOriginal(host);
     repair.followOnBeans(first);
     if (original.isEmpty() && choices.mayLackManager()) {
@@ -132,6 +131,8 @@ final class Trial {
   /** Returns what the service does without an inbox, unless it is no fair original. */
   private Optional<Behavior> runOriginal(ServiceHost host)
       throws IOException, InterruptedException {
+    // Once Liquibase has found nothing to do, it skips the next migration in the same process.
+    host.clear(choices.server());
     repair.write(choices.laterWrite());
     try (ServiceHost.Started service = host.start(choices, project)) {
       Orders few = Orders.few(choices);
