@@ -37,7 +37,8 @@ final class MovedCommitTest {
       public synchronized void charge(Order order) { DEBIT }                                                       | after the lock
       public void charge(Order order) { synchronized (this) { DEBIT } }                                            | after the lock
       public void charge(Order order) { lock.lock(); try { DEBIT } finally { lock.unlock(); } }                    | after the lock
-      public void charge(Order order) { var shared = redisson.getLock("a"); shared.lock(); try { DEBIT } finally { shared.unlock(); } } | before the writes have committed
+      public void charge(Order order) { var shared = redisson.getLock("a"); shared.lock(); try { DEBIT } finally { shared.unlock(); } } | after the lock
+      public void charge(Order order) { vendor.Tenants.select(order.customer()); ADD }                             | 'Tenants.select'
       public void charge(Order order) { Tenants.CURRENT.set(order.customer()); ADD }                               | thread's context
       public void charge(Order order) { LOAD account.credit -= order.price(); if (account.credit < 0) { return; } accounts.save(account); } | does not save it
       public void charge(Order order) { LOAD account.setCredit(account.getCredit() - 1); if (order.price() > 0) { accounts.save(account); } } | does not save it

@@ -49,7 +49,7 @@ record WorkCalls(Work work) {
 
   private Stream<InboxObstacle> locks() {
     return work.calls()
-        .filter(call -> call.type().startsWith("java.util.concurrent.locks."))
+        .filter(call -> call.type().startsWith("java.util.concurrent.locks.") || call.method().equals("unlock"))
         .map(call -> lockAt(call.site()));
   }
 
@@ -84,7 +84,10 @@ record WorkCalls(Work work) {
         .map(annotation -> beforeCommit("@" + annotation.simpleName(), annotation.site()));
   }
 
-  /** Returns code that was not read, and the calls of other systems that follow a write. */
+  /**
+   * Returns the calls of other systems and of unread code that follow a write. Unread code whose
+   * result is not used counts anywhere, since it may set the tenant.
+   */
   private Stream<InboxObstacle> otherWork() {
     return work.code()
         .events(event -> work.runs().test(Occurrence.of(event)))
@@ -95,6 +98,7 @@ record WorkCalls(Work work) {
     if (event.what() instanceof Event.Unseen unseen) {
       return Optional.of(unseen.call())
           .filter(any -> unseen.risk().mayHaveEffect(isDropped(event.site())))
+          .filter(any -> isDropped(event.site()) || work.writesBefore(Occurrence.of(event)))
           .filter(any -> !isAccess(Occurrence.of(event)));
     } else if (event.what() instanceof Event.Attached attached) {
       return Optional.of(attached.annotation().map("@"::concat).orElse("the aspect"))
