@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.facts.FlowFact;
 import dev.eoslint.analyzer.facts.Occurrence;
 import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.FixContext.SqlDialect;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.InboxObstacle;
@@ -17,12 +18,10 @@ import dev.eoslint.analyzer.symbols.TypedExpression;
 import dev.eoslint.analyzer.symbols.VariableSymbol;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Leaves the calls of an inbox class open that may change what their work does. */
 public record InboxDoubts(FlowCode code, StoreSetup stores) {
-  private static final Pattern LOCKING = Pattern.compile("(?i)for\\s*(update|share)|pessimistic");
 
   public void addTo(FlowFact flow) {
     List<InboxUse> uses = InboxUse.allOf(code);
@@ -122,7 +121,7 @@ public record InboxDoubts(FlowCode code, StoreSetup stores) {
                 part instanceof Expression.Literal text
                     ? Stream.of(text.text())
                     : part.methodName().or(part::lastName).stream())
-        .anyMatch(word -> LOCKING.matcher(word).find());
+        .anyMatch(LibraryName.ROW_LOCK::matches);
   }
 
   /** Returns an expression, the value of the variable that it names, and its callee's annotations. */

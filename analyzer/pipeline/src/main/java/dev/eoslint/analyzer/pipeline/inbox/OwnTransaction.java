@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.engine.query.CallStack;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.facts.Occurrence;
 import dev.eoslint.analyzer.ir.Statement;
+import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.InboxObstacle;
 import dev.eoslint.analyzer.model.TransactionManagers.Store;
 import dev.eoslint.analyzer.pipeline.program.Surroundings;
@@ -29,8 +30,6 @@ record OwnTransaction(Work work) {
   private static final String GO_INSIDE = "Call the inbox inside that transaction.";
   private static final String AS_OUTCOME =
       "Return a rejection as the outcome, so that the writes before it still commit.";
-  private static final Set<String> CATCH_ALL =
-      Set.of("java.lang.Exception", "java.lang.RuntimeException", "java.lang.Throwable");
 
   /**
    * Returns the first obstacle.
@@ -150,7 +149,7 @@ record OwnTransaction(Work work) {
           boolean goesOn = !Syntax.alwaysThrows(handler.body());
           if ((goesOn && marksRollback)
               || (access.writes() && caught.stream().anyMatch(WorkCalls::isOfDatabase))
-              || (access.writes() && goesOn && caught.stream().anyMatch(CATCH_ALL::contains))) {
+              || (access.writes() && goesOn && caught.stream().anyMatch(LibraryName.CATCH_ALL_TYPE::matches))) {
             found.add(handler);
           }
         }
