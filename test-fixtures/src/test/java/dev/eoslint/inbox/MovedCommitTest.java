@@ -189,7 +189,7 @@ final class MovedCommitTest {
         .singleElement()
         .satisfies(
             finding -> {
-              assertThat(finding.fix()).startsWith("Call the inbox inside the lock");
+              assertThat(finding.fix()).startsWith("Open and commit that transaction inside the lock");
               assertThat(finding.remedy().place()).isEmpty();
             });
   }

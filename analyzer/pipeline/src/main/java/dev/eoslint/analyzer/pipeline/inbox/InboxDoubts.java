@@ -100,7 +100,7 @@ public record InboxDoubts(FlowCode code, StoreSetup stores) {
                     query.at().site(),
                     "The inbox reads before the work takes its row lock, so on MySQL the query at %s sees older data."
                         .formatted(query.at().site().briefly()),
-                    "Delete the class and write it anew with 'eoslint add-inbox', or make that query a locking one."));
+                    "Make that query a locking one, or take the current class as the changelog describes."));
   }
 
   /** Returns whether an access updates rows by a statement, or is a query that locks them. */

@@ -27,9 +27,6 @@ import java.util.stream.Stream;
  * <p>Source: {@code verification/store-proofs} runs these kinds before and after their repair.
  */
 record OwnTransaction(Work work) {
-  private static final String GO_INSIDE = "Call the inbox inside that transaction.";
-  private static final String AS_OUTCOME =
-      "Return a rejection as the outcome, so that the writes before it still commit.";
 
   /**
    * Returns the first obstacle.
@@ -78,7 +75,7 @@ record OwnTransaction(Work work) {
                     layer.advice().site(),
                     "The transaction at %s loses its settings when it joins that of the inbox."
                         .formatted(layer.advice().site().briefly()),
-                    GO_INSIDE));
+                    "Store the id inside the transaction at %s.".formatted(layer.advice().site().briefly())));
   }
 
   /** Returns whether a transaction has default settings, or stays apart from the inbox's. */
@@ -179,6 +176,6 @@ record OwnTransaction(Work work) {
                     later.site(),
                     "In the transaction of the inbox, the exception at %s undoes a write that has committed before it."
                         .formatted(later.site().briefly()),
-                    AS_OUTCOME));
+                    "Return a rejection as the outcome, so that the writes before it still commit."));
   }
 }

@@ -40,7 +40,7 @@ record WorkCalls(Work work) {
         lock,
         "The transaction of the inbox commits after the lock at %s is released."
             .formatted(lock.briefly()),
-        "Call the inbox inside the lock, so that the writes commit before its end.");
+        "Open and commit that transaction inside the lock.");
   }
 
   static boolean isOfDatabase(String type) {
