@@ -138,26 +138,34 @@ final class ScenarioRunner {
 
   Run run(Scenario scenario) {
     checkpoint.run();
-    return runs.computeIfAbsent(
-        scenario,
-        given -> {
-          Run run = sharedRun(given);
-          work += run.work();
-          visits += run.fieldsWalked();
-          // If the usual run is cut off, there is nothing to compare the others with.
-          tooLong |=
-              run.end() == Run.End.OUT_OF_BUDGET
-                  && given.faults().isEmpty()
-                  && given.route().choices().isEmpty()
-                  && given.start().equals(Durable.EMPTY);
-          // After a restart, one batch can hold both records that a check knows and new ones.
-          remembers |=
-              run.shows(Run.Trait.REMEMBERS)
-                  || (isBatchListener()
-                      && run.events().stream().anyMatch(History.is(RunEvent.Kind.FOUND))
-                      && !run.rowsRead().isEmpty());
-          return run;
-        });
+    return runs.computeIfAbsent(scenario, given -> counted(given, sharedRun(given)));
+  }
+
+  /**
+   * Returns a new run of a retry whose sends are compared. Equal states can differ in what their
+   * values are made of, as two outcomes in JSON do, so an earlier run cannot stand in for it.
+   */
+  Run runAnew(Scenario retry) {
+    checkpoint.run();
+    return counted(retry, Machine.run(program, retry));
+  }
+
+  private Run counted(Scenario given, Run run) {
+    work += run.work();
+    visits += run.fieldsWalked();
+    // If the usual run is cut off, there is nothing to compare the others with.
+    tooLong |=
+        run.end() == Run.End.OUT_OF_BUDGET
+            && given.faults().isEmpty()
+            && given.route().choices().isEmpty()
+            && given.start().equals(Durable.EMPTY);
+    // After a restart, one batch can hold both records that a check knows and new ones.
+    remembers |=
+        run.shows(Run.Trait.REMEMBERS)
+            || (isBatchListener()
+                && run.events().stream().anyMatch(History.is(RunEvent.Kind.FOUND))
+                && !run.rowsRead().isEmpty());
+    return run;
   }
 
   /** Routes that differ only in conditions which the code never gets to share one run. */

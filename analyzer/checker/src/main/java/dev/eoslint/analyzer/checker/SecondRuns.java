@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -73,8 +74,8 @@ final class SecondRuns {
   }
 
   private void compare(BranchChoices route) {
-    List<Redelivery> ways = waysOn(route);
-    if (ways.isEmpty() || !compared.add(ways.get(0).first())) {
+    List<Redelivery> ways = waysOn(route, compared::add);
+    if (ways.isEmpty()) {
       return;
     }
     skipped.addAll(ways.get(0).skippedCalls());
@@ -107,8 +108,11 @@ final class SecondRuns {
                         || each.getKey().kind() == Divergence.Kind.THROWS));
   }
 
-  /** Returns the retries of a route, the usual one first; none if they meet nothing stored. */
-  private List<Redelivery> waysOn(BranchChoices route) {
+  /**
+   * Returns the retries of a route, the usual one first; none if they meet nothing stored, or if
+   * its first run is not {@code wanted}.
+   */
+  private List<Redelivery> waysOn(BranchChoices route, Predicate<Run> wanted) {
     Scenario sliced = runner.alone(route.settlingAs(route));
     if (!retryMeetsStoredState(sliced)) {
       return List.of();
@@ -116,7 +120,7 @@ final class SecondRuns {
     Scenario alone = sliced.notingOutputs();
     Run first = runner.run(alone);
     Optional<Durable> stored = beforeKafkaCommit(first);
-    if (stored.isEmpty()) {
+    if (stored.isEmpty() || !wanted.test(first)) {
       return List.of();
     }
     List<Redelivery> ways = new ArrayList<>();
@@ -124,7 +128,7 @@ final class SecondRuns {
     Set<Long> turned = new HashSet<>();
     for (int index = 0; index < retries.size() && index <= MOST_TURNS; index++) {
       Scenario retry = retries.get(index);
-      Run run = runner.run(retry);
+      Run run = runner.runAnew(retry);
       ways.add(new Redelivery(first, stored.get(), run));
       run.choicesBeyond(first).stream()
           .filter(choice -> !run.sightings().isEmpty() && turned.add(choice.symbol()))
@@ -217,6 +221,8 @@ final class SecondRuns {
             && work.stream()
                 .allMatch(step -> instead.contains(step) || step.site().equals(send.site()));
     return (instead.contains(send) || replacesSend)
-        && waysOn(other).stream().limit(1).allMatch(usual -> usual.divergences().isEmpty());
+        && waysOn(other, any -> true).stream()
+            .limit(1)
+            .allMatch(usual -> usual.divergences().isEmpty());
   }
 }
