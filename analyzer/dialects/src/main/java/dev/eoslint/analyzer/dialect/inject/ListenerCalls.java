@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.dialect.inject;
 
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
+import dev.eoslint.analyzer.engine.domain.Term;
 import dev.eoslint.analyzer.engine.interpreter.Interpreter;
 import dev.eoslint.analyzer.engine.spi.Engine;
 import dev.eoslint.analyzer.engine.spi.FrameworkModel;
@@ -61,9 +62,15 @@ public final class ListenerCalls implements FrameworkModel {
   @Override
   public Optional<AbstractValue> inject(
       Variable variable, TypeSymbol owner, State state, Frame frame, Engine engine) {
-    return parameters.contains(variable)
-        ? Optional.of(received(Optional.of(owner.resolve(variable.type())), state))
-        : Optional.empty();
+    if (!parameters.contains(variable)) {
+      return Optional.empty();
+    }
+    JavaType type = owner.resolve(variable.type());
+    // The terms of an object's members need no root, but a plain value has only its name.
+    boolean plain = type.symbol().isEmpty() && type.arguments().isEmpty();
+    return Optional.of(
+        received(Optional.of(type), state)
+            .withTerm(Optional.of(Term.ofParameter(variable.name())).filter(any -> plain)));
   }
 
   /** Returns an argument that derives from the consumed record. */

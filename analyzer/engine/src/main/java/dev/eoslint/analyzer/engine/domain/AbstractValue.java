@@ -32,10 +32,18 @@ public sealed interface AbstractValue {
    *
    * @param value what it is
    * @param sources ids of the objects whose data flows in
+   * @param parts the values whose texts it is joined from, on any path; none if that is not known.
+   *     Values that differ in them are equal
    */
-  record Scalar(Value value, Set<Integer> sources, ScalarType type) implements AbstractValue {
+  record Scalar(Value value, Set<Integer> sources, ScalarType type, List<AbstractValue> parts)
+      implements AbstractValue {
     public Scalar {
       sources = sources.isEmpty() ? Set.of() : Set.copyOf(sources);
+    }
+
+    /** Creates a scalar without parts. */
+    public Scalar(Value value, Set<Integer> sources, ScalarType type) {
+      this(value, sources, type, List.of());
     }
 
     /** Creates a scalar of which nothing else is known. */
@@ -46,6 +54,19 @@ public sealed interface AbstractValue {
     /** Returns whether it is certainly a {@code long} or {@code Long}. */
     public boolean isLong() {
       return type == ScalarType.LONG;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Scalar scalar
+          && value.equals(scalar.value)
+          && sources.equals(scalar.sources)
+          && type == scalar.type;
+    }
+
+    @Override
+    public int hashCode() {
+      return (value.hashCode() * 31 + sources.hashCode()) * 31 + type.ordinal();
     }
   }
 
@@ -282,7 +303,7 @@ public sealed interface AbstractValue {
     Set<Integer> all = new TreeSet<>(sources());
     all.addAll(more);
     if (this instanceof Scalar scalar) {
-      return new Scalar(scalar.value, all, scalar.type);
+      return new Scalar(scalar.value, all, scalar.type, scalar.parts);
     } else if (this instanceof Opaque opaque) {
       return opaque.from(all);
     }
@@ -393,7 +414,10 @@ public sealed interface AbstractValue {
           union(scalars),
           scalars.stream().allMatch(each -> ScalarType.of(each) == type)
               ? type
-              : ScalarType.UNSTATED);
+              : ScalarType.UNSTATED,
+          scalars.stream().allMatch(each -> ((Scalar) each).parts.isEmpty())
+              ? List.of()
+              : Scalars.partsOf(scalars));
     }
     List<AbstractValue> alternatives = new ArrayList<>(flat);
     boolean anything = alternatives.stream().anyMatch(Opaque.class::isInstance);

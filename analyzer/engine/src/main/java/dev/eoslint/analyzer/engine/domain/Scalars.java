@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.engine.domain.AbstractValue.Scalar;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +26,23 @@ public final class Scalars {
     Value joined =
         Value.concatenation(
             values.stream().map(Scalars::textOf).map(AbstractValue::asValue).toList());
-    return new Scalar(joined, AbstractValue.union(values), ScalarType.TEXT);
+    return new Scalar(joined, AbstractValue.union(values), ScalarType.TEXT, partsOf(values));
+  }
+
+  /**
+   * Returns the constants and unknown values whose texts make up {@code values}; none if they are
+   * too many.
+   */
+  public static List<AbstractValue> partsOf(List<AbstractValue> values) {
+    List<AbstractValue> parts = new ArrayList<>();
+    for (AbstractValue value : values) {
+      if (value instanceof Scalar scalar && !scalar.parts().isEmpty()) {
+        parts.addAll(scalar.parts());
+      } else {
+        parts.add(value);
+      }
+    }
+    return parts.size() > Value.MOST_PARTS ? List.of() : List.copyOf(parts);
   }
 
   /** Returns {@code value} as a text: itself if it is a scalar, else an unknown text. */
@@ -34,7 +51,11 @@ public final class Scalars {
     // The literal 1e1 prints as 10.0.
     boolean spelledOtherwise =
         ScalarType.of(value) == ScalarType.FLOATING && !constants(value).isEmpty();
-    return new Scalar(spelledOtherwise ? Value.unknown() : text, value.sources(), ScalarType.TEXT);
+    return new Scalar(
+        spelledOtherwise ? Value.unknown() : text,
+        value.sources(),
+        ScalarType.TEXT,
+        value instanceof Scalar scalar ? scalar.parts() : List.of(value));
   }
 
   /** Returns the texts that {@code value} can be, or none if it can be something else too. */
@@ -81,7 +102,7 @@ public final class Scalars {
 
   /** Returns {@code scalar} with {@code change} applied to every text that is known in it. */
   public static AbstractValue map(Scalar scalar, UnaryOperator<String> change) {
-    return new Scalar(map(scalar.value(), change), scalar.sources(), scalar.type());
+    return new Scalar(map(scalar.value(), change), scalar.sources(), scalar.type(), scalar.parts());
   }
 
   private static Value map(Value value, UnaryOperator<String> change) {
@@ -104,7 +125,7 @@ public final class Scalars {
   /** Returns {@code scalar} with {@code site} added to the places that show it. */
   public static AbstractValue seenAt(AbstractValue value, Site site) {
     return value instanceof Scalar scalar
-        ? new Scalar(scalar.value().seenAt(site), scalar.sources(), scalar.type())
+        ? new Scalar(scalar.value().seenAt(site), scalar.sources(), scalar.type(), scalar.parts())
         : value;
   }
 
@@ -131,7 +152,8 @@ public final class Scalars {
     boolean changed =
         type.isNumeric()
             && constants(value).stream().anyMatch(text -> recoded || overflows(text, name));
-    return new Scalar(changed ? Value.unknown() : scalar.value(), scalar.sources(), type);
+    return new Scalar(
+        changed ? Value.unknown() : scalar.value(), scalar.sources(), type, scalar.parts());
   }
 
   private static boolean overflows(String text, String type) {

@@ -67,7 +67,9 @@ final class MethodRuns {
       Site site,
       ExecutionContext at) {
     boolean runsAlready =
-        at.frame().entered().contains(method) && !isAboutCause(method, arguments, at);
+        at.frame().entered().contains(method)
+            && !isAboutCause(method, arguments, at)
+            && !isNested(method, arguments, site, at);
     if (runsAlready) {
       interpreter.recorder().calledAgain(method, site);
       interpreter.semantics().calledAgain(method, arguments, site, at.state(), at.frame());
@@ -172,6 +174,22 @@ final class MethodRuns {
                                 (given, inside) -> runBody(method, given, followed, inside))
                             : runBody(method, arguments, followed, caller.with(frame)));
     return interpreter.summaries().call(method, arguments, frame, at, body);
+  }
+
+  /**
+   * Returns whether a method that runs a function is called once more by another class, as from
+   * that function. That is no recursion, and each call has its own arguments.
+   */
+  private static boolean isNested(
+      MethodSymbol method, List<AbstractValue> arguments, Site site, ExecutionContext at) {
+    Site owner = method.owner().declaration().site();
+    return Collections.frequency(at.frame().entered(), method) == 1
+        && arguments.stream().anyMatch(each -> at.state().object(each, Closure.class).isPresent())
+        && (!owner.contains(site)
+            || at.frame().path().stream()
+                .dropWhile(call -> !method.isCalleeOf(call))
+                .skip(1)
+                .anyMatch(call -> !owner.contains(call.site())));
   }
 
   /** A method that looks at an exception calls itself to look at the cause, which soon ends. */

@@ -83,7 +83,8 @@ final class Operators {
     AbstractValue joined = Scalars.concatenation(pending);
     return pending.stream().anyMatch(each -> ScalarType.of(each) == ScalarType.TEXT)
         ? joined
-        : new Scalar(joined.asValue(), joined.sources());
+        : new Scalar(
+            joined.asValue(), joined.sources(), ScalarType.UNSTATED, Scalars.partsOf(pending));
   }
 
   private static boolean isNumeric(AbstractValue value) {
