@@ -120,3 +120,15 @@
   advice: remove its noRollbackFor
   edits:
     - {file: Returns.java, old: ', noRollbackFor = IOException.class', new: ''}
+
+- name: gives the second inbox call its own step
+  fixture: inbox-calls-with-one-id
+  advice: its own step
+  edits:
+    - file: Returns.java
+      old: |-
+        });
+            inbox.runOnce("Returns.on:"
+      new: |-
+        });
+            inbox.runOnce("Returns.count:"

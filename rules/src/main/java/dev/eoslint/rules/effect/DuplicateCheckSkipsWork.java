@@ -28,7 +28,12 @@ import java.util.List;
 public final class DuplicateCheckSkipsWork implements Rule {
   @Override
   public List<Problem> judge(KafkaApplication application) {
-    return new ProvenHarms(application, Kind.MARKED_EARLY, Kind.SHARED_KEY, Kind.INVERTED_CHECK)
+    return new ProvenHarms(
+            application,
+            Kind.MARKED_EARLY,
+            Kind.SHARED_KEY,
+            Kind.SHARED_INBOX_ID,
+            Kind.INVERTED_CHECK)
         .problems();
   }
 }

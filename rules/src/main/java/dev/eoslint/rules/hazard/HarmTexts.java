@@ -211,6 +211,20 @@ public final class HarmTexts {
               "The later one is mistaken for a duplicate of the earlier one and is dropped.",
               "Make the key unique: add the topic and partition to an offset, and the item's id to a key that several items share.",
               "stores the key");
+      case SHARED_INBOX_ID ->
+          harm.other().equals(harm.site())
+              ? at(
+                  harm,
+                  "This inbox call has the same id in each iteration of its loop.",
+                  "The first iteration stores the id, so the work of the others never runs.",
+                  "Move the loop into the work of one call, or give each iteration its own step.",
+                  "stores the id")
+              : at(
+                  harm,
+                  "This inbox call has the id of an earlier call for the same record.",
+                  "The earlier call stores the id, so the work of this one never runs.",
+                  "Give this call its own step, or move its writes into the first call.",
+                  "stores the id");
       case UNSAVED_CHANGE ->
           at(
               harm,

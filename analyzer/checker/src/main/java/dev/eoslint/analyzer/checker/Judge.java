@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.checker.machine.Fault;
 import dev.eoslint.analyzer.checker.machine.Run;
 import dev.eoslint.analyzer.checker.machine.RunEvent;
 import dev.eoslint.analyzer.checker.machine.Scenario;
+import dev.eoslint.analyzer.checker.machine.Visit;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.model.Counterexample;
 import dev.eoslint.analyzer.model.Site;
@@ -59,6 +60,7 @@ final class Judge {
 
   private final Map<String, Run.Insert> inserts = new TreeMap<>();
   private final List<BranchChoices> routes = new ArrayList<>();
+  private final Set<List<Visit>> visits = new LinkedHashSet<>();
   private boolean commits;
   private boolean complete = true;
 
@@ -98,7 +100,8 @@ final class Judge {
         standIns,
         holding,
         retried.open().stream().filter(each -> skipsOf(each.call()).findAny().isEmpty()).toList(),
-        refutedChecks(retried));
+        refutedChecks(retried),
+        List.copyOf(visits));
   }
 
   /** Returns, for each call that no route has shown a guard of, the checks that let it repeat. */
@@ -140,6 +143,7 @@ final class Judge {
 
   /** Notes what the run of a route shows without any fault. */
   void faultless(Scenario scenario, Run run) {
+    visits.add(run.visits());
     complete &= run.shows(Run.Trait.POLLS);
     // A sender's loss only shows when it returns, so one that sends forever cannot be judged.
     complete &=

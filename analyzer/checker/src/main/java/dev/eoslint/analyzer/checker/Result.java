@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.checker;
 
 import dev.eoslint.analyzer.checker.machine.Run;
+import dev.eoslint.analyzer.checker.machine.Visit;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.model.Site;
 import java.util.List;
@@ -27,6 +28,7 @@ import java.util.Set;
  * @param openRetries the ways in which a retry may differ from the first run, without proof
  * @param refutedChecks for each call that a finished record repeats and that nothing is seen to
  *     guard, the lookups and inserts that have let it pass
+ * @param visits the calls of databases in each run without faults
  */
 public record Result(
     List<Violation> violations,
@@ -42,7 +44,8 @@ public record Result(
     Set<Step> standIns,
     Set<Site> holding,
     List<Divergence> openRetries,
-    Map<Step, Set<Site>> refutedChecks) {
+    Map<Step, Set<Site>> refutedChecks,
+    List<List<Visit>> visits) {
   /** The attempts of a call, and the waits between them as far as they are known. */
   public record Retries(int attempts, long backOffMillis) {}
 }

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.facts;
 
 import dev.eoslint.analyzer.checker.program.Step.Check;
 import dev.eoslint.analyzer.checker.program.Step.Write;
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.record.Recording;
 import dev.eoslint.analyzer.model.CallStep;
@@ -23,6 +24,7 @@ import java.util.stream.Stream;
 public final class CallMeanings {
   private final Map<Place, Supplier<Optional<Check>>> checks = new HashMap<>();
   private final Map<Place, Supplier<Write>> writes = new HashMap<>();
+  private final Map<Place, List<AbstractValue>> keys = new HashMap<>();
   private final Map<Place, String> databases = new HashMap<>();
   private final Map<String, DatabaseBeans> beans = new LinkedHashMap<>();
   private final Set<Place> rollbackOnly = new LinkedHashSet<>();
@@ -163,6 +165,16 @@ public final class CallMeanings {
 
   public boolean hasUnknownDatabase(Place place) {
     return unplaced.contains(place);
+  }
+
+  /** Notes the values by which a statement finds its rows, at its first visit. */
+  public void findsRowsBy(Place place, List<AbstractValue> values) {
+    keys.putIfAbsent(place, values);
+  }
+
+  /** Returns those values; empty for a call without a statement. */
+  public Optional<List<AbstractValue>> keysAt(Place place) {
+    return Optional.ofNullable(keys.get(place));
   }
 
   public Optional<Check> checkAt(Place place) {

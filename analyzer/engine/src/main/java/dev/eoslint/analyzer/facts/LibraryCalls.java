@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.facts;
 
+import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.facts.CallMeanings.Place;
@@ -38,6 +39,7 @@ public final class LibraryCalls {
    * A call. Its type is qualified, and empty if it is not known.
    *
    * @param takesObject whether its first argument is an object or a function of the program
+   * @param operands the receiver, if there is one, and the arguments at its first visit
    */
   public record Call(
       Site site,
@@ -46,7 +48,8 @@ public final class LibraryCalls {
       int arguments,
       boolean takesObject,
       Role role,
-      Frame frame) {
+      Frame frame,
+      List<AbstractValue> operands) {
     public Occurrence at() {
       return new Occurrence(site, frame);
     }
@@ -74,7 +77,8 @@ public final class LibraryCalls {
                 call.arguments().size(),
                 call.arguments().stream().limit(1).anyMatch(first -> !first.references().isEmpty()),
                 role.get(),
-                call.frame()));
+                call.frame(),
+                Stream.concat(call.receiver().stream(), call.arguments().stream()).toList()));
   }
 
   public Optional<Call> at(Place place) {

@@ -337,7 +337,10 @@ public sealed interface DeliveryHazard {
        * A sender marks its work as done although the send may have failed, and a later run skips
        * it.
        */
-      MARKED_UNSENT
+      MARKED_UNSENT,
+      /** A call of an inbox class has the id of an earlier one for the same record. */
+      @Internal
+      SHARED_INBOX_ID
     }
   }
 

@@ -26,6 +26,7 @@ import dev.eoslint.analyzer.pipeline.evidence.Outputs;
 import dev.eoslint.analyzer.pipeline.evidence.SenderCalls;
 import dev.eoslint.analyzer.pipeline.evidence.UnsavedChanges;
 import dev.eoslint.analyzer.pipeline.inbox.InboxDoubts;
+import dev.eoslint.analyzer.pipeline.inbox.InboxIds;
 import dev.eoslint.analyzer.pipeline.program.FlowCode;
 import dev.eoslint.analyzer.pipeline.program.FlowTraits;
 import dev.eoslint.analyzer.pipeline.program.Ownership;
@@ -219,6 +220,7 @@ record FlowAnalysis(
       new BlindSpots(code, search, facts.flows(), hint).addTo(flow);
       flow.note(new MemoryState(code).find());
 
+      new InboxIds(code, search, flows).addTo(facts);
       flow.note(hazards.ofWhole(code));
     }
     BlindSpots.addAttached(code);

@@ -41,14 +41,17 @@ final class Rounds {
     SimulatedThread thread = machine.thread;
     int outer = thread.records;
     boolean outerStandsForMany = thread.standsForMany;
+    boolean outerIsOverParts = thread.isInLoopOverParts;
     Data own = element instanceof Data data ? data : Data.of("", element);
     thread.records = own.records() == 0 ? outer : own.records();
-    thread.standsForMany |= own.is(Data.ANSWER) || (own.fields() & Data.ELEMENT) != 0;
+    thread.isInLoopOverParts = (own.fields() & Data.ELEMENT) != 0;
+    thread.standsForMany |= own.is(Data.ANSWER) || thread.isInLoopOverParts;
     try {
       return code.get();
     } finally {
       thread.records = outer;
       thread.standsForMany = outerStandsForMany;
+      thread.isInLoopOverParts = outerIsOverParts;
     }
   }
 

@@ -37,6 +37,7 @@ public final class Run {
   final Set<Long> askedOfStaleData = new HashSet<>();
   final Set<Question> untriedThrows = new HashSet<>();
   final List<Sighting> sightings = new ArrayList<>();
+  final List<Visit> visits = new ArrayList<>();
   final List<Output> outputs = new ArrayList<>();
   final Set<Ingredient> storedTypes = new HashSet<>();
   private final Map<FaultClass, List<Fault>> members = new HashMap<>();
@@ -239,6 +240,13 @@ public final class Run {
    */
   public boolean mayThrowWhereNot(Run earlier) {
     return !earlier.untriedThrows.containsAll(untriedThrows);
+  }
+
+  /**
+   * Returns its calls of databases that were not rolled back. Only a run without faults has any.
+   */
+  public List<Visit> visits() {
+    return visits;
   }
 
   public List<Sighting> sightings() {

@@ -22,6 +22,9 @@ final class SimulatedThread {
   /** Whether it is in the one round of a loop that stands for many. */
   boolean standsForMany;
 
+  /** Whether the innermost loop goes over the elements of a collection in a record. */
+  boolean isInLoopOverParts;
+
   /** Whether it is in the round of a loop that may take a record from the batch. */
   boolean takesRecord;
 

@@ -41,6 +41,7 @@ final class Stores {
   /** The records that a duplicate check has been asked about since their delivery. */
   private int checkedInDelivery;
 
+  private int deliveries;
   private Val requestKey = Val.NULL;
 
   Stores(Machine machine) {
@@ -94,6 +95,12 @@ final class Stores {
       return new Response(false, all);
     }
     Data operands = all.withRecords(records);
+    if (access.relational() && machine.scenario.faults().isEmpty() && !machine.scenario.restart()) {
+      transaction
+          .map(open -> open.visits)
+          .orElse(machine.run.visits)
+          .add(new Visit(step, operands, deliveries, machine.thread.isInLoopOverParts));
+    }
     if (access.check() != null && access.check().guards()) {
       checkedInDelivery |= records;
     }
@@ -400,6 +407,7 @@ final class Stores {
   }
 
   void noteDelivery(int records) {
+    deliveries++;
     checkedInDelivery &= ~records;
     guardedInDelivery.clear();
     deletedInDelivery.clear();

@@ -22,6 +22,8 @@ final class Transaction {
   final List<Runnable> beforeCommit = new ArrayList<>();
   final List<Runnable> afterCommit = new ArrayList<>();
 
+  final List<Visit> visits = new ArrayList<>();
+
   /** Whether it can no longer commit. */
   boolean doomed;
 
@@ -135,6 +137,7 @@ final class Transaction {
                 new RunEvent(
                     done.kind(), done.site(), done.records(), done.step(), done.detail(), site)));
     machine.durable = over(machine.durable);
+    machine.run.visits.addAll(visits);
     offsets.forEach(
         (partition, offset) ->
             machine.commits.moveCommitted(

@@ -122,6 +122,11 @@ public final class StoreLog implements CallObserver {
     tell(CallMeanings::assumesKey, insert);
   }
 
+  /** Says by which values a statement finds its rows. */
+  public static void findsRowsBy(List<AbstractValue> keys, Invocation statement) {
+    tell((meanings, place) -> meanings.findsRowsBy(place, keys), statement);
+  }
+
   /** Says that the key of {@code insert} has a value that may differ in a retry. */
   public static void doubtsKey(Invocation insert) {
     tell(CallMeanings::doubtsKey, insert);

@@ -200,6 +200,7 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
       EffectReporter reporter,
       Invocation invocation) {
     StoreLog.prefixesKeys(Store.of(domain, table()), prefixes(invocation), invocation);
+    StoreLog.findsRowsBy(keys(invocation), invocation);
     if (shape.drawsFromSequence()) {
       return Label.GENERATED.on(result, invocation.site(), "nextval", invocation.state());
     } else if (statement.operation() == WriteOperation.READ) {
@@ -329,6 +330,21 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
                     .flatMap(Draft::prefixOf)
                     .ifPresent(prefix -> prefixes.put(column, prefix)));
     return prefixes;
+  }
+
+  /** Returns the values by which the statement finds rows that are there. */
+  private List<AbstractValue> keys(Invocation call) {
+    BoundParameters named = new BoundParameters(draft, call.state());
+    return onlyText(call.state()).map(text -> BoundColumns.keysOf(text, statement)).stream()
+        .flatMap(
+            bound ->
+                bound.keys().values().stream()
+                    .flatMap(
+                        place ->
+                            parameterAt(place, bound.count(), call)
+                                .or(() -> named.valueOf(place))
+                                .stream()))
+        .toList();
   }
 
   /** Returns a parameter. Those of a query on {@code JdbcTemplate} are its last arguments. */

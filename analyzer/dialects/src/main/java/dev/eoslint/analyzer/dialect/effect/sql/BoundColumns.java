@@ -2,9 +2,12 @@ package dev.eoslint.analyzer.dialect.effect.sql;
 
 import dev.eoslint.analyzer.checker.program.Placeholders;
 import dev.eoslint.analyzer.checker.program.WriteDetails;
+import dev.eoslint.analyzer.dialect.effect.idempotency.WriteOperation;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** Reads which columns a statement sets to its parameters, and which it compares with them. */
 public final class BoundColumns {
@@ -39,6 +42,41 @@ public final class BoundColumns {
     List<Tokens> assignments = tokens.between(set + 1, where).split(",");
     return new Placeholders(
         columnsOf(assignments, tokens.between(0, set).questionMarks()), keys, count);
+  }
+
+  /**
+   * Returns the placeholders by which a statement finds rows: those that its condition equates with
+   * a column, whatever else it tests, and the conflict target of an upsert that adds to its row.
+   */
+  public static Placeholders keysOf(String sql, Statement statement) {
+    Tokens tokens = Tokens.of(Tokenizer.tokens(sql));
+    Map<String, String> keys = new LinkedHashMap<>();
+    int open = tokens.findAny(List.of("CONFLICT"), 0) + 1;
+    if (tokens.isSymbol(open, "(") && statement.operation() == WriteOperation.ADD) {
+      List<String> target =
+          tokens.inside(open).split(",").stream()
+              .flatMap(each -> each.onlyName().stream())
+              .map(name -> WriteDetails.columnName(name.name()))
+              .toList();
+      new TreeMap<>(statement.row().placeholders())
+          .forEach(
+              (column, place) -> {
+                if (target.contains(WriteDetails.columnName(column))) {
+                  keys.put(column, place);
+                }
+              });
+    } else if (!tokens.isWord(0, "INSERT")) {
+      for (int index = tokens.findAny(List.of("WHERE"), 0) + 2; index < tokens.size(); index++) {
+        if (tokens.isSymbol(index - 1, "=")) {
+          String column = tokens.get(index - 2).text();
+          tokens
+              .get(index)
+              .parameter(tokens.between(0, index + 1).questionMarks())
+              .ifPresent(place -> keys.put(column, place));
+        }
+      }
+    }
+    return new Placeholders(Map.of(), keys, tokens.questionMarks());
   }
 
   /**
