@@ -66,7 +66,7 @@ public sealed interface AbstractValue {
 
     @Override
     public int hashCode() {
-      return (value.hashCode() * 31 + sources.hashCode()) * 31 + type.ordinal();
+      return value.hashCode() * 31 + sources.hashCode();
     }
   }
 
