@@ -58,7 +58,8 @@ final class InboxAdviceTest {
           void bill(Order order, ConsumerRecord<?, ?> in) { KNOWN ADD SEND } | .once(in, "Billing.bill",
           void bill(List<Order> all) { for (Order order : all) { KNOWN ADD SEND } } | .once(record, "Billing.bill",
           """)
-  void leavesAnEventThatIsPublishedTwiceToTheCheckOfTheListener(String listener, String call) throws IOException {
+  void leavesAnEventThatIsPublishedTwiceToTheCheckOfTheListener(String listener, String call)
+      throws IOException {
     String known =
         "if (jdbc.update(\"INSERT INTO seen (id) VALUES (?) ON CONFLICT DO NOTHING\", order.eventId()) == 0) { %s; }"
             .formatted(listener.contains("for (") ? "continue" : "return");
@@ -68,7 +69,8 @@ final class InboxAdviceTest {
     assertThat(service.failing())
         .filteredOn(finding -> finding.rule().equals("duplicate-check-skips-send"))
         .singleElement()
-        .satisfies(finding -> assertThat(codeOf(finding)).contains(call, "for which nothing is sent"));
+        .satisfies(
+            finding -> assertThat(codeOf(finding)).contains(call, "for which nothing is sent"));
   }
 
   @ParameterizedTest
@@ -90,6 +92,7 @@ final class InboxAdviceTest {
           void bill(List<Order> all) { for (Order order : all) { ADD } }                          | For each record of the batch
           void bill(Order order) { till.book(order); SEND }                                       | Add a parameter to Till.book(): ConsumerRecord<?, ?> record
           void bill(Order order) { till.book(order); SEND }                                       | Callers without a record need a copy of Till.book()
+          void bill(Order order) { try { till.book(order); SEND } catch (Refusal low) { kafka.send("no", ""); } } | <checks and database writes>
           void bill(Order order) { till.forward(order); SEND }                                    | Add a parameter to Till.forward()
           void bill(Order order) { till.apart(order); SEND }                                      | runOnce(record, "Till.apart"
           void bill(Order order) throws IOException { if (till.decide(order)) { SEND } }          | <return the outcome>

@@ -65,6 +65,9 @@ final class InboxAnalysisTest {
         "void bill(List<ConsumerRecord<?, Order>> orders) { for (ConsumerRecord<?, Order> record : orders) { Order order = record.value(); "
             + DECIDES
             + "if (outcome.equals(\"paid\")) { SEND } } }",
+        "void bill(List<ConsumerRecord<?, Order>> orders) { for (ConsumerRecord<?, Order> record : orders) { Order order = record.value(); "
+            + DECIDES
+            + "if (outcome.equals(\"paid\")) { inbox.runOnce(ID2, () -> { ADD }); SEND } } }",
         "void bill(List<ConsumerRecord<?, Order>> orders) { orders.forEach(record -> { Order order = record.value(); inbox.runOnce(ID, () -> { ADD }); SEND }); }");
   }
 

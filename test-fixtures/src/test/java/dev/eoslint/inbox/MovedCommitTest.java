@@ -13,7 +13,9 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A call of the inbox that changes when or whether a write commits neither passes nor is advised. */
+/**
+ * A call of the inbox that changes when or whether a write commits neither passes nor is advised.
+ */
 final class MovedCommitTest {
   private static final String TYPES =
       """
@@ -189,7 +191,8 @@ final class MovedCommitTest {
         .singleElement()
         .satisfies(
             finding -> {
-              assertThat(finding.fix()).startsWith("Open and commit that transaction inside the lock");
+              assertThat(finding.fix())
+                  .startsWith("Open and commit that transaction inside the lock");
               assertThat(finding.remedy().place()).isEmpty();
             });
   }
@@ -228,7 +231,9 @@ final class MovedCommitTest {
 
     inbox.addTo(
         service,
-        "void bill(Order order) { inbox.runOnce(ID, () -> { " + work.formatted(lock) + " }); SEND }",
+        "void bill(Order order) { inbox.runOnce(ID, () -> { "
+            + work.formatted(lock)
+            + " }); SEND }",
         "");
 
     assertThat(service.failing().isEmpty()).isEqualTo(green);

@@ -116,9 +116,7 @@ record EventKey(Optional<Flow> flow, boolean ofRecord) {
     return "<" + description() + ">";
   }
 
-  /**
-   * Describes the id to take where the code has no position that a retry keeps.
-   */
+  /** Describes the id to take where the code has no position that a retry keeps. */
   private String description() {
     return ofRecord
         ? "an id that is unique to the event"

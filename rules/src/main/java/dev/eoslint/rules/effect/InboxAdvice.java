@@ -52,14 +52,10 @@ record InboxAdvice(EventKey key, KafkaApplication application) {
             .flatMap(
                 call ->
                     call.id().stream()
-                        .map(id -> new InboxCode(call, id, key, outcome && canReturn(call)))
+                        .map(id -> new InboxCode(call, id, key, outcome))
                         .map(code -> code.cure(remarks(call))))
             .toList(),
         goal + inbox().flatMap(InboxCall::obstacle).map(it -> " " + it.step()).orElse(""));
-  }
-
-  private static boolean canReturn(InboxCall call) {
-    return call.sends().sender() != InboxCall.Sender.CALLER_WITHOUT_RESULT;
   }
 
   /** Returns the advice for a call that no receiver deduplicates, such as a mail. */
@@ -135,7 +131,9 @@ record InboxAdvice(EventKey key, KafkaApplication application) {
 
   private List<String> remarks(InboxCall call) {
     List<String> remarks = new ArrayList<>();
-    if (catchesExceptions() && key.sends() && call.sends().sender() == InboxCall.Sender.SAME_METHOD) {
+    if (catchesExceptions()
+        && key.sends()
+        && call.sends().sender() == InboxCall.Sender.SAME_METHOD) {
       remarks.add(
           call.joined().isPresent()
               ? "Return a rejection as the outcome: after an exception, no id is stored"
@@ -148,7 +146,8 @@ record InboxAdvice(EventKey key, KafkaApplication application) {
         remarks.add("Where it finds a duplicate, return an outcome for which nothing is sent");
       }
     } else if (!call.type().exists()) {
-      remarks.add("If producers may publish an event twice, pass its own id in place of the record");
+      remarks.add(
+          "If producers may publish an event twice, pass its own id in place of the record");
     }
     if (sendsAfterRequest()) {
       remarks.add(

@@ -12,13 +12,13 @@ import java.util.List;
  *
  * <p>Source: {@code verification/store-proofs} pastes it into generated services, and runs them.
  *
- * @param returnsOutcome whether the call returns what the sends need
+ * @param decidesSends whether the work decides what is sent
  */
-record InboxCode(InboxCall call, InboxCall.Id id, EventKey key, boolean returnsOutcome) {
+record InboxCode(InboxCall call, InboxCall.Id id, EventKey key, boolean decidesSends) {
 
   /** Returns the cure, with these remarks as comments after its code. */
   Cure cure(List<String> remarks) {
-    String work = returnsOutcome ? "checks and database writes" : "database writes";
+    String work = decidesSends ? "checks and database writes" : "database writes";
     String adding =
         call.type().exists()
             ? ""
@@ -39,14 +39,20 @@ record InboxCode(InboxCall call, InboxCall.Id id, EventKey key, boolean returnsO
       lines.add("// Move the sends out of %s(): a retry skips the lambda".formatted(sender));
     }
     if (id.hasOtherCallers()) {
-      lines.add("// Callers without a record need a copy of %s() as it is".formatted(call.method()));
+      lines.add(
+          "// Callers without a record need a copy of %s() as it is".formatted(call.method()));
     }
     remarks.forEach(remark -> lines.add("// " + remark));
     return Cure.inJava(text, String.join("\n", lines), call.needs()).calling(call.type());
   }
 
   private String method() {
-    return call.field().name() + (returnsOutcome ? ".once" : ".runOnce");
+    return call.field().name() + (returnsOutcome() ? ".once" : ".runOnce");
+  }
+
+  /** Returns whether the sends need a result. A method without one tells by its exceptions. */
+  private boolean returnsOutcome() {
+    return decidesSends && call.sends().sender() != Sender.CALLER_WITHOUT_RESULT;
   }
 
   private boolean sendsItself() {
@@ -54,7 +60,7 @@ record InboxCode(InboxCall call, InboxCall.Id id, EventKey key, boolean returnsO
   }
 
   private String ending() {
-    if (returnsOutcome) {
+    if (returnsOutcome()) {
       return sendsItself() ? ", and then send its outcome" : ", and return its outcome";
     }
     return sendsItself() ? ", and then send" : "";
@@ -73,7 +79,8 @@ record InboxCode(InboxCall call, InboxCall.Id id, EventKey key, boolean returnsO
     String listener = key.flow().map(flow -> flow.origin().name()).orElse(call.method());
     id.batchParameter()
         .ifPresent(
-            batch -> lines.add("// Change the parameter of %s() to: %s".formatted(listener, batch)));
+            batch ->
+                lines.add("// Change the parameter of %s() to: %s".formatted(listener, batch)));
     id.receivers().forEach(method -> lines.add(EventKey.parameterOf(method, id.record())));
     for (InboxCall.Joined joined : call.joined().stream().toList()) {
       if (joined.method().isEmpty()) {
@@ -95,9 +102,9 @@ record InboxCode(InboxCall call, InboxCall.Id id, EventKey key, boolean returnsO
     lines.add(
         "%s%s(%s, () -> {"
             .formatted(
-                returnsOutcome ? "String " + call.outcome() + " = " : "", method(), arguments()));
+                returnsOutcome() ? "String " + call.outcome() + " = " : "", method(), arguments()));
     lines.add("  <" + work + ">");
-    if (returnsOutcome) {
+    if (returnsOutcome()) {
       lines.addAll(
           List.of(
               "  return <the outcome>;",

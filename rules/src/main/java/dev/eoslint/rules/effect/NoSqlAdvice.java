@@ -56,7 +56,8 @@ record NoSqlAdvice(EventKey key, Effect write) {
                 variable());
     Need byString =
         Precondition.REPOSITORY_FINDS_BY_STRING.is(call().orElseThrow().findsByString());
-    return Advice.choose(List.of(Cure.inJava(text, key.withRecord(write, code), List.of(byString))), goal);
+    return Advice.choose(
+        List.of(Cure.inJava(text, key.withRecord(write, code), List.of(byString))), goal);
   }
 
   Advice forUpdate() {
@@ -76,7 +77,8 @@ record NoSqlAdvice(EventKey key, Effect write) {
                   key.at(write),
                   call().flatMap(FixContext.Call::argument).orElse("<query>"),
                   variable());
-      return Advice.choose(List.of(Cure.inJava(text, key.withRecord(write, code), List.of())), text);
+      return Advice.choose(
+          List.of(Cure.inJava(text, key.withRecord(write, code), List.of())), text);
     }
     return Advice.of(
         text

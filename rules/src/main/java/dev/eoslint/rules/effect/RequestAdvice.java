@@ -18,7 +18,10 @@ record RequestAdvice(EventKey key, Effect request) {
           "Have the endpoint read the header and store the key in the same transaction as its change. For a known key, it must skip the change and give the same answer.");
     }
     return Advice.choose(
-            header().map(code -> Cure.inJava(HEADER, key.withRecord(request, code), List.of())).stream().toList(),
+            header()
+                .map(code -> Cure.inJava(HEADER, key.withRecord(request, code), List.of()))
+                .stream()
+                .toList(),
             HEADER + " " + key.choice(request))
         .under(key.cause("makes HTTP requests that a retry repeats"));
   }

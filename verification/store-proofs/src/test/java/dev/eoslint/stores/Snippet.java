@@ -11,8 +11,9 @@ import java.util.regex.Pattern;
  *
  * @param method the class and method that get the call
  * @param call the statement of the call, with {@link #WORK} in its lambda
+ * @param withChecks whether the checks go into the lambda too
  */
-record Snippet(String method, String call, Remarks remarks) {
+record Snippet(String method, String call, boolean withChecks, Remarks remarks) {
 
   private static final String WORK = "<work>\n";
   private static final Pattern METHOD = Pattern.compile("In (\\w+\\.\\w+)\\(\\), ");
@@ -42,7 +43,7 @@ record Snippet(String method, String call, Remarks remarks) {
     if (method.group(1).equals(Billing.LISTENER) && choices.input().isBatch()) {
       code = code.replaceFirst("(once|runOnce)\\(\\w+,", "$1(record,");
     }
-    return new Snippet(method.group(1), code, new Remarks(text));
+    return new Snippet(method.group(1), code, text.contains("<checks and "), new Remarks(text));
   }
 
   /** Returns whether the call belongs in a method, and there in a template's callback or not. */
@@ -55,7 +56,7 @@ record Snippet(String method, String call, Remarks remarks) {
   Work around(Work work) {
     Matcher outcome = OUTCOME.matcher(call);
     if (!outcome.lookingAt()) {
-      return work.withWritesIn(this::filled);
+      return (withChecks ? Work.of(work.decision(), work::then) : work).withWritesIn(this::filled);
     }
     String isPaid = outcome.group(1) + ".equals(\"paid\")";
     String declining = "return \"declined\";\n";

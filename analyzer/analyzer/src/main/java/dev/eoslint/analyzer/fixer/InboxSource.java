@@ -96,7 +96,7 @@ record InboxSource(InboxClass inbox) {
                 "org.springframework.kafka.support.KafkaUtils",
                 "org.springframework.stereotype.Component",
                 "org.springframework.transaction.TransactionStatus",
-"org.springframework.transaction.support.TransactionTemplate",
+                "org.springframework.transaction.support.TransactionTemplate",
                 "org.springframework.util.Assert"));
     String jpa =
         inbox.client() == Client.JAVAX_PERSISTENCE ? "javax.persistence." : "jakarta.persistence.";

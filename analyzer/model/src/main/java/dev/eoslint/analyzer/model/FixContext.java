@@ -11,7 +11,8 @@ import java.util.Optional;
  * @param calls its effects that are not safe to repeat by themselves
  */
 @Internal
-public record FixContext(Optional<RecordVariable> record, Optional<Database> database, List<Call> calls) {
+public record FixContext(
+    Optional<RecordVariable> record, Optional<Database> database, List<Call> calls) {
   public static final FixContext NONE =
       new FixContext(Optional.empty(), Optional.empty(), List.of());
 

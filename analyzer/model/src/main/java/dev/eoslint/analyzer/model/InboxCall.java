@@ -62,7 +62,8 @@ public record InboxCall(
    * @param afterRequest whether the work makes a request, whose answer may decide on them
    * @param withinWork the methods that the work calls, and that also send
    */
-  public record Sends(boolean needOutcome, boolean afterRequest, Sender sender, List<String> withinWork) {}
+  public record Sends(
+      boolean needOutcome, boolean afterRequest, Sender sender, List<String> withinWork) {}
 
   /** Which code sends after the call. */
   public enum Sender {

@@ -38,7 +38,7 @@ final class Stores {
   private final Set<Step> deletedInDelivery = new HashSet<>();
   private final Set<Step> guardedInDelivery = new HashSet<>();
 
-  /** The records that a duplicate check has been asked about since their delivery. */
+  /** The records that a lookup or a unique insert has checked since their delivery. */
   private int checkedInDelivery;
 
   private int deliveries;
@@ -101,7 +101,8 @@ final class Stores {
           .orElse(machine.run.visits)
           .add(new Visit(step, operands, deliveries, machine.thread.isInLoopOverParts));
     }
-    if (access.check() != null && access.check().guards()) {
+    if ((access.check() != null && access.check().guards())
+        || (access.write() != null && access.write().change() == Change.INSERT_UNIQUE)) {
       checkedInDelivery |= records;
     }
     Optional<Val> marks = machine.lookups.marksAmong(access, step, call, seenBy(transaction));

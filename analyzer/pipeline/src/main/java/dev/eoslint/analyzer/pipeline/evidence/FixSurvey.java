@@ -155,7 +155,8 @@ record FixSurvey(FlowCode code, StoreSetup stores) {
                     .isEmpty())
         .anyMatch(
             round ->
-                records.entry()
+                records
+                    .entry()
                     .find(Statement.Loop.class)
                     .noneMatch(
                         loop -> loop.site().equals(round.loop()) && records.isOverRecords(loop)));

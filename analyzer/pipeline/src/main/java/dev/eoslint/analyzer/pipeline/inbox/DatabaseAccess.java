@@ -31,7 +31,10 @@ record DatabaseAccess(
     Occurrence at, boolean writes, String store, String client, Optional<Effect> effect) {
   private static final List<String> ENTITY_CLIENTS =
       List.of(
-          "jakarta.persistence.", "javax.persistence.", "org.hibernate.", "org.springframework.data.");
+          "jakarta.persistence.",
+          "javax.persistence.",
+          "org.hibernate.",
+          "org.springframework.data.");
 
   /** Returns the accesses of a listener, sorted by the calls that lead to them. */
   static List<DatabaseAccess> allOf(FlowCode code) {

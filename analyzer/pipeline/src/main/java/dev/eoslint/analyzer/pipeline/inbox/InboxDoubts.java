@@ -53,7 +53,8 @@ public record InboxDoubts(FlowCode code, StoreSetup stores) {
         Obstacles.effective(
             new Surroundings(code, own.get(0).at())
                 .outward().stream()
-                    .flatMap(layer -> layer instanceof Transaction it ? Stream.of(it) : Stream.empty())
+                    .flatMap(
+                        layer -> layer instanceof Transaction it ? Stream.of(it) : Stream.empty())
                     .filter(layer -> work.isAround().test(layer.span())));
     return new Obstacles(work, managerOf(use), joined).first().or(() -> earlySnapshot(own, work));
   }
@@ -76,7 +77,8 @@ public record InboxDoubts(FlowCode code, StoreSetup stores) {
 
   /**
    * Returns a query that follows a row lock, if the class reads before the work. On MySQL, that
-   * first read fixes the snapshot, so the query misses what the last holder of the lock has written.
+   * first read fixes the snapshot, so the query misses what the last holder of the lock has
+   * written.
    */
   private Optional<InboxObstacle> earlySnapshot(List<DatabaseAccess> own, Work work) {
     if (stores.dialect() != SqlDialect.MYSQL
@@ -108,7 +110,9 @@ public record InboxDoubts(FlowCode code, StoreSetup stores) {
     Occurrence at = access.at();
     if (access.writes()) {
       return code.trace().meanings().writeAt(at.place()).stream()
-          .anyMatch(it -> !it.bySetter() && (it.change() == Change.UPDATE || it.change() == Change.AMOUNT));
+          .anyMatch(
+              it ->
+                  !it.bySetter() && (it.change() == Change.UPDATE || it.change() == Change.AMOUNT));
     }
     return Syntax.expressionsAround(at.site(), at.frame()).stream()
         .filter(call -> call.site().equals(at.site()))
@@ -124,11 +128,17 @@ public record InboxDoubts(FlowCode code, StoreSetup stores) {
         .anyMatch(LibraryName.ROW_LOCK::matches);
   }
 
-  /** Returns an expression, the value of the variable that it names, and its callee's annotations. */
+  /**
+   * Returns an expression, the value of the variable that it names, and its callee's annotations.
+   */
   private static Stream<Expression> withDeclaration(TypedExpression part) {
     return Stream.of(
             Stream.of(part.expression()),
-            part.variable().flatMap(VariableSymbol::initializer).map(TypedExpression::expression).stream(),
+            part
+                .variable()
+                .flatMap(VariableSymbol::initializer)
+                .map(TypedExpression::expression)
+                .stream(),
             part.callees().stream()
                 .flatMap(callee -> callee.declaration().annotations().stream())
                 .flatMap(annotation -> annotation.members().values().stream()))

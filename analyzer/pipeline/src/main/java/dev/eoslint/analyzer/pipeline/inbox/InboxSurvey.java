@@ -29,7 +29,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds how a Spring listener would call an inbox class, and whether that would change its work. */
+/**
+ * Finds how a Spring listener would call an inbox class, and whether that would change its work.
+ */
 public record InboxSurvey(FlowCode code, Records records, StoreSetup stores) {
 
   /** Returns the call for the writes that no call of an inbox covers yet; none without such. */
@@ -98,7 +100,8 @@ public record InboxSurvey(FlowCode code, Records records, StoreSetup stores) {
       return Optional.empty();
     }
     Optional<String> payloads = batch.filter(any -> !records.getsRecords()).map(this::asRecords);
-    if (payloads.isPresent() && entry.owner().project().mentions("BatchMessagingMessageConverter")) {
+    if (payloads.isPresent()
+        && entry.owner().project().mentions("BatchMessagingMessageConverter")) {
       return Optional.empty();
     }
     Function<MethodSymbol, Optional<String>> own =
@@ -171,7 +174,9 @@ public record InboxSurvey(FlowCode code, Records records, StoreSetup stores) {
         .filter(field -> field.type().simpleName().equals(type.name()))
         .findFirst()
         .map(field -> new InboxCall.Field(field.name(), /* exists= */ true))
-        .orElseGet(() -> new InboxCall.Field(Records.freeName("inbox", List.of(host)), /* exists= */ false));
+        .orElseGet(
+            () ->
+                new InboxCall.Field(Records.freeName("inbox", List.of(host)), /* exists= */ false));
   }
 
   private Stream<Occurrence> sends() {

@@ -38,7 +38,9 @@ record LaterThrow(Site site, Site statement, Optional<Checked> checked) {
                     .flatMap(later -> in(later, later.site(), level.method(), DEPTH)));
   }
 
-  /** Returns whether a statement tests what the write has returned, such as that it changed no row. */
+  /**
+   * Returns whether a statement tests what the write has returned, such as that it changed no row.
+   */
   private static boolean testsResult(Statement later, CallStack.Enclosing write) {
     return later instanceof Statement.If test
         && Syntax.partsOf(test.condition()).stream()

@@ -118,7 +118,8 @@ record ManagedEntities(Work work) {
       return End.SAVED;
     }
     boolean leaves =
-        statement.isJump() || TreeWalk.find(Statement.Return.class, statement).findAny().isPresent();
+        statement.isJump()
+            || TreeWalk.find(Statement.Return.class, statement).findAny().isPresent();
     return leaves ? End.LEAVES : End.GOES_ON;
   }
 
@@ -139,14 +140,21 @@ record ManagedEntities(Work work) {
             .filter(each -> each.site().equals(at.site()))
             .flatMap(each -> Syntax.partsOf(each).stream())
             .filter(part -> Syntax.startTogether(part.site(), at.site()))
-            .flatMap(part -> part instanceof Expression.Name name ? Stream.of(name.identifier()) : Stream.empty())
+            .flatMap(
+                part ->
+                    part instanceof Expression.Name name
+                        ? Stream.of(name.identifier())
+                        : Stream.empty())
             .findFirst();
     return entity.isEmpty()
         || CallStack.around(at.site(), at.frame()).stream()
             .filter(level -> level.call().equals(at.site()))
             .flatMap(CallStack.Enclosing::laterStatements)
             .filter(later -> work.mayHold().test(later.site()))
-            .filter(later -> meanings().entityEdits().stream().noneMatch(other -> Syntax.startTogether(other.at().site(), later.site())))
+            .filter(
+                later ->
+                    meanings().entityEdits().stream()
+                        .noneMatch(other -> Syntax.startTogether(other.at().site(), later.site())))
             .flatMap(later -> TreeWalk.find(Expression.Name.class, later))
             .anyMatch(name -> name.identifier().equals(entity.get()));
   }
@@ -176,7 +184,9 @@ record ManagedEntities(Work work) {
             .noneMatch(flush -> !flush.at().precedes(save) && flush.at().precedes(sql));
   }
 
-  /** Returns the lookups of a table that the work has loaded from and then changed by a statement. */
+  /**
+   * Returns the lookups of a table that the work has loaded from and then changed by a statement.
+   */
   private Stream<InboxObstacle> staleLookups() {
     List<DatabaseAccess> lookups =
         work.accesses().stream().filter(each -> !each.writes() && !bypassesJpa(each)).toList();

@@ -29,7 +29,12 @@ record Obstacles(Work work, Store manager, Optional<Transaction> joined) {
                 joined.isEmpty()
                     ? new OwnTransaction(work).obstacle(manager)
                     : keptWrite(joined.get())
-                        .or(() -> new WorkCalls(work).threadContext().filter(any -> routes()).findFirst()));
+                        .or(
+                            () ->
+                                new WorkCalls(work)
+                                    .threadContext()
+                                    .filter(any -> routes())
+                                    .findFirst()));
   }
 
   /** Returns whether the application chooses its database or schema at run time. */
@@ -80,7 +85,8 @@ record Obstacles(Work work, Store manager, Optional<Transaction> joined) {
         .flatMap(
             write ->
                 LaterThrow.after(write, work.mayHold())
-                    .filter(later -> !later.rollsBack(transaction) || isCaughtIn(transaction, write)))
+                    .filter(
+                        later -> !later.rollsBack(transaction) || isCaughtIn(transaction, write)))
         .findFirst()
         .map(later -> keptWriteAt(later.site()));
   }
@@ -93,7 +99,9 @@ record Obstacles(Work work, Store manager, Optional<Transaction> joined) {
         "Store a rejection as the outcome, and throw it afterward, since that transaction commits despite it.");
   }
 
-  /** Returns whether code between the call of the inbox and the commit goes on after an exception. */
+  /**
+   * Returns whether code between the call of the inbox and the commit goes on after an exception.
+   */
   private boolean isCaughtIn(Transaction transaction, Occurrence write) {
     return work.inbox().isPresent()
         && new Surroundings(work.code(), write)

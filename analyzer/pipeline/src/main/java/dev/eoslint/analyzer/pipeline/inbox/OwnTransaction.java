@@ -16,7 +16,6 @@ import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -75,7 +74,8 @@ record OwnTransaction(Work work) {
                     layer.advice().site(),
                     "The transaction at %s loses its settings when it joins that of the inbox."
                         .formatted(layer.advice().site().briefly()),
-                    "Store the id inside the transaction at %s.".formatted(layer.advice().site().briefly())));
+                    "Store the id inside the transaction at %s."
+                        .formatted(layer.advice().site().briefly())));
   }
 
   /** Returns whether a transaction has default settings, or stays apart from the inbox's. */
@@ -113,10 +113,14 @@ record OwnTransaction(Work work) {
         .noneMatch(
             type ->
                 users.contains(type)
-                    || type.declaredMethods(method -> method.hasAnnotation("Bean")).findAny().isPresent());
+                    || type.declaredMethods(method -> method.hasAnnotation("Bean"))
+                        .findAny()
+                        .isPresent());
   }
 
-  /** Returns the handlers after which the transaction could not go on, or which a flush would miss. */
+  /**
+   * Returns the handlers after which the transaction could not go on, or which a flush would miss.
+   */
   private Stream<InboxObstacle> handlers() {
     return work.accesses().stream()
         .flatMap(this::handlersAround)
@@ -142,11 +146,15 @@ record OwnTransaction(Work work) {
       } else if (layer instanceof Attempt attempt && work.has(attempt.statement().body().site())) {
         for (Statement.Catch handler : attempt.statement().handlers()) {
           List<String> caught =
-              handler.types().stream().map(it -> attempt.method().owner().resolve(it).name()).toList();
+              handler.types().stream()
+                  .map(it -> attempt.method().owner().resolve(it).name())
+                  .toList();
           boolean goesOn = !Syntax.alwaysThrows(handler.body());
           if ((goesOn && marksRollback)
               || (access.writes() && caught.stream().anyMatch(WorkCalls::isOfDatabase))
-              || (access.writes() && goesOn && caught.stream().anyMatch(LibraryName.CATCH_ALL_TYPE::matches))) {
+              || (access.writes()
+                  && goesOn
+                  && caught.stream().anyMatch(LibraryName.CATCH_ALL_TYPE::matches))) {
             found.add(handler);
           }
         }

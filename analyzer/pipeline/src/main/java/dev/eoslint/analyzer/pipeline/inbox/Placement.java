@@ -146,11 +146,16 @@ record Placement(List<MethodSymbol> chain, List<DatabaseAccess> covered) {
 
     private boolean callsOnce(MethodSymbol caller, Site call, MethodSymbol callee) {
       Optional<Site> round =
-          records.roundsOverBatch().map(Records.Round::site).filter(it -> it.contains(call)).findFirst();
+          records
+              .roundsOverBatch()
+              .map(Records.Round::site)
+              .filter(it -> it.contains(call))
+              .findFirst();
       boolean repeated =
           caller
                   .find(Statement.Loop.class)
-                  .anyMatch(loop -> loop.site().contains(call) && !round.equals(Optional.of(loop.site())))
+                  .anyMatch(
+                      loop -> loop.site().contains(call) && !round.equals(Optional.of(loop.site())))
               || caller
                   .find(Expression.Lambda.class)
                   .anyMatch(function -> function.site().contains(call));
@@ -158,7 +163,8 @@ record Placement(List<MethodSymbol> chain, List<DatabaseAccess> covered) {
           && (round.isPresent() || !caller.equals(records.entry()) || records.batch().isEmpty())
           && caller
               .find(Expression.Call.class)
-              .anyMatch(it -> it.site().equals(call) && it.name().equals(callee.declaration().name()));
+              .anyMatch(
+                  it -> it.site().equals(call) && it.name().equals(callee.declaration().name()));
     }
 
     private boolean isBesideListener(MethodSymbol method) {
@@ -175,7 +181,9 @@ record Placement(List<MethodSymbol> chain, List<DatabaseAccess> covered) {
       return !method.declaration().isStatic()
           && !owner.isInterface()
           && (owner.equals(records.entry().owner())
-              || method.annotationsWithOwner().anyMatch(it -> BEAN_MARKS.contains(it.simpleName())));
+              || method
+                  .annotationsWithOwner()
+                  .anyMatch(it -> BEAN_MARKS.contains(it.simpleName())));
     }
   }
 }

@@ -106,6 +106,9 @@ record PlannedCall(Work work, InboxClass type, Optional<Transaction> joined) {
             .annotationsWithOwner()
             .filter(annotation -> annotation.site().equals(transaction.advice().site()))
             .toList();
-    return method.owner().annotationTypes(declared).anyMatch(name -> name.startsWith("jakarta.") || name.startsWith("javax."));
+    return method
+        .owner()
+        .annotationTypes(declared)
+        .anyMatch(name -> name.startsWith("jakarta.") || name.startsWith("javax."));
   }
 }

@@ -35,7 +35,8 @@ public record Records(MethodSymbol entry, boolean copiesRecord) {
         .map(name -> new RecordVariable(name, /* exists= */ true))
         .or(
             () ->
-                Optional.of(new RecordVariable(freeName("record", List.of(entry)), /* exists= */ false))
+                Optional.of(
+                        new RecordVariable(freeName("record", List.of(entry)), /* exists= */ false))
                     .filter(any -> !copiesRecord && isOfSpring() && batch().isEmpty()));
   }
 
@@ -123,13 +124,14 @@ public record Records(MethodSymbol entry, boolean copiesRecord) {
         || (entry.declaration().site().contains(loop.site())
             && loop.iterable().stream()
                 .anyMatch(
-                    all -> entry.declaration().parameters().stream().anyMatch(entry.part(all)::names)));
+                    all ->
+                        entry.declaration().parameters().stream()
+                            .anyMatch(entry.part(all)::names)));
   }
 
   /** Returns {@code name}, with a number if one of the methods or its class uses that already. */
   static String freeName(String name, Collection<MethodSymbol> methods) {
-    return FreeNames.choose(
-        each -> methods.stream().anyMatch(method -> uses(each, method)), name);
+    return FreeNames.choose(each -> methods.stream().anyMatch(method -> uses(each, method)), name);
   }
 
   private static boolean uses(String name, MethodSymbol method) {

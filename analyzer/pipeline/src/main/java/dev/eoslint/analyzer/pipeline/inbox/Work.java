@@ -62,7 +62,8 @@ record Work(
     return new Work(
         code,
         accesses,
-        call -> call.siteIn(host).filter(it -> Occurrence.BY_END.compare(it, last) <= 0).isPresent(),
+        call ->
+            call.siteIn(host).filter(it -> Occurrence.BY_END.compare(it, last) <= 0).isPresent(),
         span ->
             callers.stream().anyMatch(span::contains)
                 || sites.stream().allMatch(site -> span.contains(site) && !span.equals(site)),

@@ -49,7 +49,10 @@ record WorkCalls(Work work) {
 
   private Stream<InboxObstacle> locks() {
     return work.calls()
-        .filter(call -> call.type().startsWith("java.util.concurrent.locks.") || call.method().equals("unlock"))
+        .filter(
+            call ->
+                call.type().startsWith("java.util.concurrent.locks.")
+                    || call.method().equals("unlock"))
         .map(call -> lockAt(call.site()));
   }
 
@@ -91,7 +94,8 @@ record WorkCalls(Work work) {
   private Stream<InboxObstacle> otherWork() {
     return work.code()
         .events(event -> work.runs().test(Occurrence.of(event)))
-        .flatMap(event -> nameOfOtherWork(event).map(it -> beforeCommit(it, event.site())).stream());
+        .flatMap(
+            event -> nameOfOtherWork(event).map(it -> beforeCommit(it, event.site())).stream());
   }
 
   private Optional<String> nameOfOtherWork(Event event) {
