@@ -125,6 +125,23 @@ final class InboxIdsTest {
 
   @ParameterizedTest
   @EnumSource(Inbox.class)
+  void passesANestedCallBesideAManagerOfAnotherKind(Inbox inbox) throws Exception {
+    String listener = "void bill(Order order) { inbox.runOnce(ID, () -> { ADD %s }); SEND }";
+    String managers =
+        "@Configuration class Managers { @Bean @Primary org.springframework.orm.jpa.JpaTransactionManager transactionManager() { return null; } @Bean org.springframework.jdbc.support.JdbcTransactionManager sql() { return null; } }";
+
+    assertThat(
+            inbox
+                .addTo(
+                    new Billing(root, true),
+                    listener.formatted("inbox.runOnce(ID2, () -> { ADD });"),
+                    managers)
+                .failing())
+        .isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource(Inbox.class)
   void doubtsAnIdOfOneRecordAroundItsBatch(Inbox inbox) throws Exception {
     String listener =
         "void bill(List<ConsumerRecord<?, Order>> all) { ConsumerRecord<?, Order> record = all.get(0); Order order = record.value(); inbox.runOnce(ID, () -> all.forEach(each -> add(each.value()))); } void add(Order order) { ADD }";

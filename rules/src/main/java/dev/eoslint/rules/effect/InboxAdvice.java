@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.model.FailureDomain;
 import dev.eoslint.analyzer.model.FixContext;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.InboxCall;
+import dev.eoslint.analyzer.model.InboxObstacle;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Precondition;
 import dev.eoslint.analyzer.model.Site;
@@ -43,7 +44,7 @@ record InboxAdvice(EventKey key, KafkaApplication application) {
 
   /**
    * Returns the call of the inbox class. Where that would change the work or miss a write, it
-   * returns {@code goal} with what to take care of.
+   * returns what to achieve and to take care of, and otherwise {@code goal} if there is no call.
    */
   Advice orElse(String goal) {
     boolean outcome = needsOutcome();
@@ -55,7 +56,7 @@ record InboxAdvice(EventKey key, KafkaApplication application) {
                         .map(id -> new InboxCode(call, id, key, outcome))
                         .map(code -> code.cure(remarks(call))))
             .toList(),
-        goal + inbox().flatMap(InboxCall::obstacle).map(it -> " " + it.step()).orElse(""));
+        inbox().flatMap(InboxCall::obstacle).map(it -> goalDespite(it, outcome)).orElse(goal));
   }
 
   /** Returns the advice for a call that no receiver deduplicates, such as a mail. */
@@ -110,17 +111,33 @@ record InboxAdvice(EventKey key, KafkaApplication application) {
             : "store the %s id under a unique key, and skip the database writes for a known id.%s"
                 .formatted(
                     key.subject(), key.sends() ? " Keep Kafka sends outside that check." : "");
+    return where() + check;
+  }
+
+  private String goalDespite(InboxObstacle obstacle, boolean outcome) {
     if (fails(Precondition.WORK_ON_LISTENER_THREAD)) {
-      return "Make the writes on the listener's own thread, and in one transaction " + check;
+      return goal(outcome);
+    }
+    String check =
+        outcome
+            ? "store the outcome under the record's id, so that a retry skips the writes and sends that outcome. "
+            : "store the record's id under a unique key, so that a retry skips the writes%s. "
+                .formatted(key.sends() ? " but not the sends" : "");
+    return where() + check + obstacle.step();
+  }
+
+  /** Returns the start of a sentence on where the id is stored. */
+  private String where() {
+    if (fails(Precondition.WORK_ON_LISTENER_THREAD)) {
+      return "Make the writes on the listener's own thread, and in one transaction ";
     } else if (fails(Precondition.WRITES_TO_ONE_DATABASE)) {
-      return "In each database that it writes to, and in one transaction, " + check;
+      return "In each database that it writes to, and in one transaction, ";
     }
     return inbox()
-            .flatMap(InboxCall::joined)
-            .flatMap(InboxCall.Joined::method)
-            .map("In the transaction of %s(), "::formatted)
-            .orElse("In one transaction of the database, ")
-        + check;
+        .flatMap(InboxCall::joined)
+        .flatMap(InboxCall.Joined::method)
+        .map("In the transaction of %s(), "::formatted)
+        .orElse("In one transaction of the database, ");
   }
 
   private boolean fails(Precondition precondition) {

@@ -70,6 +70,7 @@ record Obstacles(Work work, Store manager, Optional<Transaction> joined) {
 
   private boolean hasOtherManager(Transaction layer, Occurrence access) {
     return layer.advice().resource() == AroundAdvice.Resource.DATABASE
+        && work.inbox().filter(type -> type.contains(layer.span())).isEmpty()
         && work.code().advisers().stream()
             .flatMap(adviser -> adviser.managersOf(layer.method(access)).stream())
             .anyMatch(store -> store != manager && store != Store.NONE);

@@ -165,6 +165,6 @@ record WorkCalls(Work work) {
         site,
         "In the transaction of the inbox, '%s' (%s) runs before the writes have committed."
             .formatted(name, site.briefly()),
-        "Keep '%s' outside of that transaction.".formatted(name));
+        "Keep '%s' out of that transaction, and give later writes their own.".formatted(name));
   }
 }
