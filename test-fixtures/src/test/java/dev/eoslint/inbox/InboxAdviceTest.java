@@ -157,6 +157,16 @@ final class InboxAdviceTest {
   }
 
   @Test
+  void leavesTheIdToTheUserWhereARetryGetsACopyOfTheRecord() throws IOException {
+    Finding finding =
+        findingOf(
+            "@org.springframework.kafka.annotation.RetryableTopic void bill(Order order, ConsumerRecord<?, ?> in) { ADD }");
+
+    assertThat(codeOf(finding))
+        .contains("runOnce(<a text that only this event has>, \"Billing.bill\"", "a retry topic");
+  }
+
+  @Test
   void givesOnlyTheGoalForWritesToTwoDatabases() throws IOException {
     Finding finding =
         firstWriteOf(

@@ -369,6 +369,20 @@ final class InboxIdsTest {
     assertThat(withWork(inbox, id, "till.debit(order.eventId());")).isEmpty();
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void passesOnlyTheIdOfTheEventWhereARetryGetsACopyOfTheRecord(boolean jpa) throws Exception {
+    String listener =
+        "@org.springframework.kafka.annotation.RetryableTopic void bill(Order order) { "
+            + CALL
+            + "}";
+
+    assertThat(failing(Inbox.BY_RECORD, jpa, listener))
+        .anySatisfy(each -> assertThat(each.rule()).startsWith("external-effect"));
+    assertThat(failing(Inbox.BY_EVENT, jpa, listener))
+        .noneSatisfy(each -> assertThat(each.rule()).matches("external-effect.*|not-checked"));
+  }
+
   private List<Finding> withWork(Inbox inbox, String id, String work) throws Exception {
     String listener =
         "void bill(Order order) { inbox.runOnce(%s, () -> { %s }); SEND } @Autowired Till till; @Autowired Receipts receipts; @Autowired Credits credits;";

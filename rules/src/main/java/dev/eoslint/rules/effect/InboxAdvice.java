@@ -162,7 +162,11 @@ record InboxAdvice(EventKey key, KafkaApplication application) {
       if (key.sends()) {
         remarks.add("Where it finds a duplicate, return an outcome for which nothing is sent");
       }
-    } else if (!call.type().exists()) {
+    }
+    if (call.id().flatMap(InboxCall.Id::record).isEmpty()) {
+      remarks.add(
+          "The record's position will not do as the id: a retry topic gets a copy at another one");
+    } else if (!call.type().exists() && !hasDuplicateCheck()) {
       remarks.add(
           "If producers may publish an event twice, pass its own id in place of the record");
     }

@@ -15,6 +15,7 @@ import java.util.List;
  * @param decidesSends whether the work decides what is sent
  */
 record InboxCode(InboxCall call, InboxCall.Id id, EventKey key, boolean decidesSends) {
+  private static final String EVENT_ID = "<a text that only this event has>";
 
   /** Returns the cure, with these remarks as comments after its code. */
   Cure cure(List<String> remarks) {
@@ -81,7 +82,8 @@ record InboxCode(InboxCall call, InboxCall.Id id, EventKey key, boolean decidesS
         .ifPresent(
             batch ->
                 lines.add("// Change the parameter of %s() to: %s".formatted(listener, batch)));
-    id.receivers().forEach(method -> lines.add(EventKey.parameterOf(method, id.record())));
+    id.receivers()
+        .forEach(method -> lines.add(EventKey.parameterOf(method, id.record().orElseThrow())));
     for (InboxCall.Joined joined : call.joined().stream().toList()) {
       if (joined.method().isEmpty()) {
         lines.add("// Inside the callback of the TransactionTemplate:");
@@ -118,7 +120,8 @@ record InboxCode(InboxCall call, InboxCall.Id id, EventKey key, boolean decidesS
 
   private String arguments() {
     return call.type().makesId()
-        ? "%s, \"%s\"".formatted(id.record(), id.step())
-        : "\"%s:\" + %s".formatted(id.step(), RecordVariable.positionOf(id.record()));
+        ? "%s, \"%s\"".formatted(id.record().orElse(EVENT_ID), id.step())
+        : "\"%s:\" + %s"
+            .formatted(id.step(), id.record().map(RecordVariable::positionOf).orElse(EVENT_ID));
   }
 }

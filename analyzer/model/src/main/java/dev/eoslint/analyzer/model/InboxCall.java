@@ -9,7 +9,7 @@ import java.util.Optional;
  *
  * @param method the method that makes the call
  * @param field the field for the inbox in the class of that method
- * @param id empty if the code cannot be given a record whose position identifies a retry
+ * @param id empty if the call cannot be given one record
  * @param outcome a free name for the outcome
  * @param joined the transaction of the database that is open at the call
  * @param obstacle why the call would change the work, or miss a write
@@ -40,7 +40,8 @@ public record InboxCall(
   /**
    * What the class makes the id from.
    *
-   * @param record the variable with the record
+   * @param record the variable with the record; empty if a retry gets a copy of the record, so that
+   *     the user has to choose the event's own id
    * @param step a name that no other call of the listener has
    * @param receivers the methods that need a parameter for the record, outermost first
    * @param hasOtherCallers whether other code calls the last of them too
@@ -48,12 +49,23 @@ public record InboxCall(
    * @param batchParameter what replaces the listener's list of payloads
    */
   public record Id(
-      String record,
+      Optional<String> record,
       String step,
       List<String> receivers,
       boolean hasOtherCallers,
       boolean inBatch,
-      Optional<String> batchParameter) {}
+      Optional<String> batchParameter) {
+
+    public static Id ofEvent(String step) {
+      return new Id(
+          Optional.empty(),
+          step,
+          List.of(),
+          /* hasOtherCallers= */ false,
+          /* inBatch= */ false,
+          Optional.empty());
+    }
+  }
 
   /**
    * How the sends relate to the work.

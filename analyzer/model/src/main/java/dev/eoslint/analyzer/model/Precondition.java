@@ -19,8 +19,8 @@ public enum Precondition {
   /** An inbox must cover each write, and change neither when nor whether it commits. */
   WORK_STAYS_THE_SAME("the writes commit as before"),
 
-  /** The copy on a retry topic has another position, and a batch of writes has many. */
-  RECORD_HAS_POSITION("a retry gets the same record"),
+  /** One write for a whole batch has no id, since a retry can get another batch. */
+  WORK_OF_ONE_RECORD("the writes are for one record"),
 
   /** A transaction is bound to its thread, so it does not cover work that is handed to another. */
   WORK_ON_LISTENER_THREAD("the listener does its work on its own thread"),

@@ -83,7 +83,7 @@ public record InboxSurvey(FlowCode code, Records records, StoreSetup stores) {
             Precondition.WORK_ON_LISTENER_THREAD.holdsIf(
                 writes.stream().allMatch(each -> each.at().frame().detachments() == 0)),
             Precondition.WRITES_TO_ONE_DATABASE.is(oneDatabase),
-            Precondition.RECORD_HAS_POSITION.holdsIf(id.isPresent()),
+            Precondition.WORK_OF_ONE_RECORD.holdsIf(id.isPresent()),
             Precondition.WORK_STAYS_THE_SAME.holdsIf(obstacle.isEmpty())),
         placement.covered().stream()
             .flatMap(access -> lastInProject(access.at()).stream())
@@ -96,8 +96,11 @@ public record InboxSurvey(FlowCode code, Records records, StoreSetup stores) {
   private Optional<InboxCall.Id> idAt(Placement placement, Occurrence write) {
     MethodSymbol entry = records.entry();
     Optional<Variable> batch = records.batch();
-    if (records.copiesRecord() || (batch.isPresent() && !isInOneRound(placement))) {
+    MethodSymbol host = placement.host();
+    if (batch.isPresent() && !isInOneRound(placement)) {
       return Optional.empty();
+    } else if (records.copiesRecord()) {
+      return Optional.of(InboxCall.Id.ofEvent(freeStep(host)));
     }
     Optional<String> payloads = batch.filter(any -> !records.getsRecords()).map(this::asRecords);
     if (payloads.isPresent()
@@ -106,7 +109,6 @@ public record InboxSurvey(FlowCode code, Records records, StoreSetup stores) {
     }
     Function<MethodSymbol, Optional<String>> own =
         method -> write.siteIn(method).flatMap(place -> records.recordIn(method, place));
-    MethodSymbol host = placement.host();
     // The loop over a batch has the record, or gets it with the changed parameter.
     Deque<MethodSymbol> receivers = new ArrayDeque<>();
     for (int depth = placement.chain().size() - 1; depth >= (batch.isPresent() ? 1 : 0); depth--) {
@@ -118,10 +120,11 @@ public record InboxSurvey(FlowCode code, Records records, StoreSetup stores) {
     return Optional.of(
         new InboxCall.Id(
             own.apply(host)
-                .orElseGet(
+                .or(
                     () ->
-                        Records.freeName(
-                            "record", receivers.isEmpty() ? List.of(host) : receivers)),
+                        Optional.of(
+                            Records.freeName(
+                                "record", receivers.isEmpty() ? List.of(host) : receivers))),
             freeStep(host),
             receivers.stream().map(MethodSymbol::displayName).toList(),
             !receivers.isEmpty() && !host.equals(entry) && host.calls().limit(2).count() > 1,
