@@ -70,7 +70,7 @@ final class InboxAdviceTest {
         .filteredOn(finding -> finding.rule().equals("duplicate-check-skips-send"))
         .singleElement()
         .satisfies(
-            finding -> assertThat(codeOf(finding)).contains(call, "for which nothing is sent"));
+            finding -> assertThat(codeOf(finding)).contains(call, "only what is sent today"));
   }
 
   @ParameterizedTest

@@ -58,6 +58,68 @@ final class UndecidedWritesTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
+        "void bill(Order order, ConsumerRecord<?, ?> record) { inbox.runOnce(record, \"a\", () -> { ADD }); SEND } @Autowired KafkaInbox inbox;",
+        "void bill(Order order, ConsumerRecord<?, ?> record) { desk.book(order, record); } @Autowired Desk desk;"
+      })
+  void classIsWrittenForACallThatWasPastedFirst(String listener) throws Exception {
+    Billing service =
+        new Billing(root, false)
+            .listening(
+                listener,
+                listener.contains("desk")
+                    ? "@Service class Desk { FIELDS @Autowired KafkaInbox inbox; void book(Order order, ConsumerRecord<?, ?> record) { inbox.runOnce(record, \"b\", () -> { ADD }); } }"
+                    : "");
+
+    assertThat(service.writeInbox().written()).containsExactly(Billing.INBOX);
+    assertThat(service.failing()).isEmpty();
+  }
+
+  @Test
+  void noClassIsWrittenForTheInboxOfALibrary() throws Exception {
+    Billing service =
+        new Billing(root, false)
+            .listening(
+                "void bill(Order order) { inbox.accept(order); SEND } @Autowired KafkaInbox inbox;",
+                "");
+    String source = "src/main/java/shop/Billing.java";
+    service.write(
+        source,
+        service.read(source).replace("package shop;", "package shop; import vendor.KafkaInbox;"));
+
+    assertThat(service.writeInbox().written()).isEmpty();
+  }
+
+  @Test
+  void reviewOfAnOutcomeThatMayDifferShowsTheCall() throws Exception {
+    Billing service =
+        new Billing(root, true)
+            .listening(
+                "void bill(Order order) { kafka.send(\"locked\", desk.lock(order)); } @Autowired Desk desk;",
+                """
+                @Entity class Slot { @Id Long id; String state; void setState(String next) { state = next; } }
+                interface Slots extends org.springframework.data.jpa.repository.JpaRepository<Slot, Long> { List<Slot> findByState(String state); }
+                @Service class Desk { @Autowired Slots slots;
+                  String lock(Order order) {
+                    if (ThreadLocalRandom.current().nextDouble() < 0.1) { return "FAILED"; }
+                    List<Slot> free = slots.findByState("FREE");
+                    if (free.isEmpty()) { return "NONE"; }
+                    Slot slot = free.get(0); slot.setState("LOCKED"); slots.save(slot);
+                    return "LOCKED";
+                  }
+                }
+                """);
+
+    assertThat(service.failing())
+        .singleElement()
+        .satisfies(
+            finding ->
+                assertThat(finding.remedy().place().orElseThrow().cure().orElseThrow().text())
+                    .contains("inbox.once()"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
         "try (java.sql.Connection own = db.getConnection()) { own.prepareCall(\"CALL assign_berth()\").execute(); }",
         "try (java.sql.Connection own = db.getConnection()) { own.prepareStatement(\"UPDATE fees SET n = n + 1\").executeUpdate(); }",
         "CompletableFuture.runAsync(() -> till.berth(order)).join();",

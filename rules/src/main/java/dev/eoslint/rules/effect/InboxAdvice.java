@@ -160,7 +160,8 @@ record InboxAdvice(EventKey key, KafkaApplication application) {
       remarks.add(
           "Move your own duplicate check into the lambda too: it knows the earlier records");
       if (key.sends()) {
-        remarks.add("Where it finds a duplicate, return an outcome for which nothing is sent");
+        remarks.add(
+            "Give a duplicate that it finds an outcome too, and send for that only what is sent today");
       }
     }
     if (call.id().flatMap(InboxCall.Id::record).isEmpty()) {

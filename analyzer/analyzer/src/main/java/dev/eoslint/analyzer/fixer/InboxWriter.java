@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.analyzer.lint.account.CheckedItem;
+import dev.eoslint.analyzer.model.FixContext;
 import dev.eoslint.analyzer.model.InboxCall;
 import dev.eoslint.analyzer.model.InboxClass;
 import dev.eoslint.analyzer.model.Internal;
@@ -158,6 +159,8 @@ public record InboxWriter(
     List<InboxClass> wanted =
         new ArrayList<>(
             namedBy(findings.stream().filter(finding -> finding.severity() != Severity.INFO)));
+    wanted.addAll(
+        selected(contextsOf(result).flatMap(code -> code.missingInbox().stream()), project));
     if (wanted.isEmpty() || request.settings().failOnUnchecked()) {
       wanted.addAll(forUncheckedWrites(result, project));
     }
@@ -192,10 +195,21 @@ public record InboxWriter(
   private static List<InboxClass> forUncheckedWrites(LintResult result, NewFiles project) {
     List<Site> unchecked =
         result.coverage().mainChecks().unchecked().stream().map(CheckedItem::site).toList();
+    return selected(
+        contextsOf(result)
+            .flatMap(context -> context.database().flatMap(FixContext.Database::inbox).stream())
+            .filter(call -> unchecked.stream().anyMatch(call::covers))
+            .map(InboxCall::type),
+        project);
+  }
+
+  private static Stream<FixContext> contextsOf(LintResult result) {
     return result.guarantees().inspections().stream()
-        .flatMap(pipeline -> pipeline.inboxCalls().stream())
-        .filter(call -> unchecked.stream().anyMatch(call::covers))
-        .map(InboxCall::type)
+        .flatMap(pipeline -> pipeline.fixContexts().stream());
+  }
+
+  private static List<InboxClass> selected(Stream<InboxClass> classes, NewFiles project) {
+    return classes
         .filter(
             inbox ->
                 project.isSelected(inbox.folder())

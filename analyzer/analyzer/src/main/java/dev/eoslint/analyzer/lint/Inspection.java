@@ -2,8 +2,8 @@ package dev.eoslint.analyzer.lint;
 
 import dev.eoslint.analyzer.model.DeadBranch;
 import dev.eoslint.analyzer.model.DeployedSetting;
+import dev.eoslint.analyzer.model.FixContext;
 import dev.eoslint.analyzer.model.Flow;
-import dev.eoslint.analyzer.model.InboxCall;
 import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Suspect;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * @param deadBranches the code with work that it is taken never to run
  * @param guesses what it has guessed from names, in the order of their sites
  * @param settings its main settings in each environment
- * @param inboxCalls how it would call an inbox class
+ * @param fixContexts what a fix needs to know about each of its flows
  */
 public record Inspection(
     PipelineVerdict pipeline,
@@ -31,7 +31,7 @@ public record Inspection(
     List<DeadBranch> deadBranches,
     List<UsedGuess> guesses,
     @Internal List<DeployedSetting> settings,
-    @Internal List<InboxCall> inboxCalls) {
+    @Internal List<FixContext> fixContexts) {
 
   /** Copies the lists. */
   public Inspection {
@@ -40,10 +40,10 @@ public record Inspection(
     deadBranches = List.copyOf(deadBranches);
     guesses = List.copyOf(guesses);
     settings = List.copyOf(settings);
-    inboxCalls = List.copyOf(inboxCalls);
+    fixContexts = List.copyOf(fixContexts);
   }
 
-  /** Creates one without calls of an inbox class. */
+  /** Creates one without what a fix needs. */
   @Internal
   public Inspection(
       PipelineVerdict pipeline,
@@ -120,10 +120,6 @@ public record Inspection(
             .sorted(Comparator.comparing(UsedGuess::site))
             .toList(),
         settings,
-        flows.stream()
-            .flatMap(flow -> flow.review().retries().code().database().stream())
-            .flatMap(database -> database.inbox().stream())
-            .distinct()
-            .toList());
+        flows.stream().map(flow -> flow.review().retries().code()).distinct().toList());
   }
 }

@@ -9,12 +9,16 @@ import java.util.Optional;
  * @param record the variable with the position of the record, in the method that receives it
  * @param database the relational database that the flow uses; empty if none is seen
  * @param calls its effects that are not safe to repeat by themselves
+ * @param missingInbox the inbox class that its code uses already, if that is not written yet
  */
 @Internal
 public record FixContext(
-    Optional<RecordVariable> record, Optional<Database> database, List<Call> calls) {
+    Optional<RecordVariable> record,
+    Optional<Database> database,
+    List<Call> calls,
+    Optional<InboxClass> missingInbox) {
   public static final FixContext NONE =
-      new FixContext(Optional.empty(), Optional.empty(), List.of());
+      new FixContext(Optional.empty(), Optional.empty(), List.of(), Optional.empty());
 
   /**
    * A variable that holds the record or its metadata.

@@ -13,7 +13,7 @@ import java.util.function.UnaryOperator;
  * @param listeners the name of that listener, and then those of the others that get here
  * @param reason a sentence on why it was not checked
  * @param marks what a comment at the listener lists in order to accept it
- * @param cure what makes the listener's database writes safe, if this is one
+ * @param cure what makes the listener's database writes safe, if that settles this call
  */
 @Internal
 public record OpenPlace(

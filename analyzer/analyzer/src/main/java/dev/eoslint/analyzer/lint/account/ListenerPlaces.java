@@ -238,6 +238,7 @@ public final class ListenerPlaces {
         Sentences.of(item.reason()).get(0),
         own.stream().map(Use::mark).toList(),
         kind == Work.DATABASE_WRITE
+                || item.remedy().snippet().flatMap(Remedy.Snippet::inbox).isPresent()
             ? Optional.ofNullable(cures.get(own.get(0).listener()))
             : Optional.empty());
   }

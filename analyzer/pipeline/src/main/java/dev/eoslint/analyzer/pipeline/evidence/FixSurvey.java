@@ -43,7 +43,13 @@ record FixSurvey(FlowCode code, StoreSetup stores) {
         .findFirst()
         .flatMap(first -> Syntax.methodAround(placeInEntry(first), first.frame()))
         .map(entry -> of(entry, work))
-        .orElse(FixContext.NONE);
+        .orElseGet(
+            () ->
+                new FixContext(
+                    Optional.empty(),
+                    Optional.empty(),
+                    List.of(),
+                    InboxSurvey.missingClass(code, stores)));
   }
 
   private FixContext of(MethodSymbol entry, List<Event> work) {
@@ -78,7 +84,8 @@ record FixSurvey(FlowCode code, StoreSetup stores) {
                                     || (!calls.isEmpty()
                                         && stores.dialect() != FixContext.SqlDialect.OTHER)))
             .map(access -> database(records, access)),
-        List.copyOf(calls.values()));
+        List.copyOf(calls.values()),
+        InboxSurvey.missingClass(code, stores));
   }
 
   /** Returns whether dirty checking writes a row, which makes no event. */

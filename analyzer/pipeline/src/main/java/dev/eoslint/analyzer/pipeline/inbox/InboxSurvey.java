@@ -53,6 +53,28 @@ public record InboxSurvey(FlowCode code, Records records, StoreSetup stores) {
         .map(type -> callOf(type, placement, finder.writes(), database.isOnlyOne()));
   }
 
+  /**
+   * Returns the class for a call that the user has pasted before writing the class. An imported one
+   * is a library's.
+   */
+  public static Optional<InboxClass> missingClass(FlowCode code, StoreSetup stores) {
+    return code.methods().stream()
+        .map(MethodSymbol::owner)
+        .distinct()
+        .flatMap(
+            owner ->
+                owner.declaration().fields().stream()
+                    .map(field -> owner.resolve(field.type()).name())
+                    .filter(name -> name.endsWith("Inbox"))
+                    .flatMap(
+                        name ->
+                            stores
+                                .inboxFor(owner, Optional.empty())
+                                .filter(type -> !type.exists() && type.name().equals(name))
+                                .stream()))
+        .findFirst();
+  }
+
   private InboxCall callOf(
       InboxClass type, Placement placement, List<DatabaseAccess> writes, Answer oneDatabase) {
     MethodSymbol host = placement.host();
