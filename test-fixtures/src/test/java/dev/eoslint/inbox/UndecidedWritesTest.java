@@ -94,22 +94,24 @@ final class UndecidedWritesTest {
     Billing service =
         new Billing(root, true)
             .listening(
-                "void bill(Order order) { kafka.send(\"locked\", desk.lock(order)); } @Autowired Desk desk;",
+                "void bill(Order order) { Answer answer = desk.lock(order); answers.send(\"locked\", answer); } @Autowired Desk desk; @Autowired KafkaTemplate<String, Object> answers;",
                 """
-                @Entity class Slot { @Id Long id; String state; void setState(String next) { state = next; } }
-                interface Slots extends org.springframework.data.jpa.repository.JpaRepository<Slot, Long> { List<Slot> findByState(String state); }
-                @Service class Desk { @Autowired Slots slots;
-                  String lock(Order order) {
-                    if (ThreadLocalRandom.current().nextDouble() < 0.1) { return "FAILED"; }
-                    List<Slot> free = slots.findByState("FREE");
-                    if (free.isEmpty()) { return "NONE"; }
-                    Slot slot = free.get(0); slot.setState("LOCKED"); slots.save(slot);
-                    return "LOCKED";
+                @Entity class Slot { @Id String id; String state; void setState(String next) { state = next; } }
+                interface Slots extends org.springframework.data.jpa.repository.JpaRepository<Slot, String> { Optional<Slot> findByIdAndState(String id, String state); }
+                record Answer(boolean locked, String reason) {}
+                @Service class Desk { @Autowired Slots slots; @Value("${rate}") double rate;
+                  Answer lock(Order order) {
+                    if (ThreadLocalRandom.current().nextDouble() < rate) { return new Answer(false, "FAILED"); }
+                    Slot slot = slots.findByIdAndState(order.customer(), "FREE").orElse(null);
+                    if (slot == null) { return new Answer(false, "NONE"); }
+                    slot.setState("LOCKED"); slots.save(slot);
+                    return new Answer(true, null);
                   }
                 }
                 """);
 
     assertThat(service.failing())
+        .filteredOn(finding -> finding.why().contains("different outcome"))
         .singleElement()
         .satisfies(
             finding ->

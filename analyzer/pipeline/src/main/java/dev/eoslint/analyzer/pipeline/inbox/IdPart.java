@@ -154,25 +154,27 @@ record IdPart(AbstractValue value) {
             .anyMatch(name -> name.replace("_", "").toLowerCase(Locale.ROOT).endsWith(property));
   }
 
-  /** Returns whether it is a header for which Spring passes null or a default if it is absent. */
-  boolean isOptionalHeader(MethodSymbol listener) {
-    return header(listener)
-        .filter(
-            header ->
-                header.member("defaultValue").isPresent()
-                    || header
-                        .member("required")
-                        .flatMap(Expression::spelling)
-                        .equals(Optional.of("false")))
-        .isPresent();
+  /** Returns the parameter that it is, if Spring passes null or a default for an absent header. */
+  Optional<Variable> optionalHeader(MethodSymbol listener) {
+    return parameterOf(listener)
+        .filter(any -> header(listener).filter(IdPart::isOptional).isPresent());
+  }
+
+  private static boolean isOptional(Annotation header) {
+    return header.member("defaultValue").isPresent()
+        || header.member("required").flatMap(Expression::spelling).equals(Optional.of("false"));
   }
 
   private Optional<Annotation> header(MethodSymbol listener) {
+    return parameterOf(listener).stream()
+        .flatMap(parameter -> parameter.annotations().stream())
+        .filter(annotation -> annotation.simpleName().equals("Header"))
+        .findFirst();
+  }
+
+  private Optional<Variable> parameterOf(MethodSymbol listener) {
     return listener.declaration().parameters().stream()
         .filter(parameter -> value.term().equals(Optional.of(Term.ofParameter(parameter.name()))))
-        .map(Variable::annotations)
-        .flatMap(List::stream)
-        .filter(annotation -> annotation.simpleName().equals("Header"))
         .findFirst();
   }
 }

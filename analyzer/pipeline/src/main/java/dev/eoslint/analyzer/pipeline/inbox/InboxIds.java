@@ -3,14 +3,17 @@ package dev.eoslint.analyzer.pipeline.inbox;
 import dev.eoslint.analyzer.checker.machine.Visit;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.pipeline.program.FlowCode;
 import dev.eoslint.analyzer.pipeline.search.Search;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Checks that the id of each call of an inbox class is the same in a retry, and that no other work
@@ -91,20 +94,21 @@ public record InboxIds(FlowCode code, Search search, List<FlowCode> flows) {
 
   /** Returns whether a part is an optional header that no code tests. */
   private boolean mayBeAbsent(IdPart part, InboxId id) {
-    if (!part.isOptionalHeader(id.listener())) {
-      return false;
-    }
-    String name = part.value().term().orElseThrow().name();
-    return DatabaseAccess.callsOf(code)
+    return part.optionalHeader(id.listener())
+            .filter(header -> !comparesWithNull(id.listener(), header))
+            .isPresent()
+        && DatabaseAccess.callsOf(code)
             .filter(call -> LibraryName.NULL_OR_BLANK_TEST.matches(call.method()))
             .flatMap(call -> call.operands().stream())
-            .noneMatch(operand -> part.isSameAs(new IdPart(operand)))
-        && id.call().frame().entered().stream()
-            .flatMap(method -> method.find(Expression.Binary.class))
-            .noneMatch(
-                test ->
-                    (test.left().isName(name) && test.right().isNull())
-                        || (test.left().isNull() && test.right().isName(name)));
+            .noneMatch(operand -> part.isSameAs(new IdPart(operand)));
+  }
+
+  private static boolean comparesWithNull(MethodSymbol method, Variable parameter) {
+    return method
+        .find(Expression.Binary.class)
+        .filter(test -> test.left().isNull() || test.right().isNull())
+        .flatMap(test -> Stream.of(test.left(), test.right()))
+        .anyMatch(side -> method.part(side).names(parameter));
   }
 
   /** Returns whether a run writes for a record in a call whose id is only of other records. */

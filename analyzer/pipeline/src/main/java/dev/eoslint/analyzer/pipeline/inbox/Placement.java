@@ -163,8 +163,7 @@ record Placement(List<MethodSymbol> chain, List<DatabaseAccess> covered) {
           && (round.isPresent() || !caller.equals(records.entry()) || records.batch().isEmpty())
           && caller
               .find(Expression.Call.class)
-              .anyMatch(
-                  it -> it.site().equals(call) && it.name().equals(callee.declaration().name()));
+              .anyMatch(it -> it.site().equals(call) && caller.part(it).mayCall(callee));
     }
 
     private boolean isBesideListener(MethodSymbol method) {
