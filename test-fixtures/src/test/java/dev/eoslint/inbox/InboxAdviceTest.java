@@ -85,6 +85,7 @@ final class InboxAdviceTest {
           void bill(Order order) { if (till.pay(order)) { SEND } }                                | String outcome = inbox.once(
           void bill(Order order) { till.charge(order); }                                          | a new field of Till
           void bill(Order order) { till.chargeTo(order.customer()); ADD }                         | Move the sends out of Till.chargeTo()
+          void bill(Order order) { ADD tell(order); ADD } void tell(Order order) { SEND }         | Move the sends out of Billing.tell()
           void bill(String record) { till.chargeTo(record); }                                     | Add a parameter to Billing.bill(): ConsumerRecord<?, ?> record2
           void bill(Order order, org.springframework.kafka.listener.adapter.ConsumerRecordMetadata at) { ADD } | ConsumerRecord<?, ?> record
           void bill(List<Order> all) { all.forEach(order -> { ADD }); }                           | Change the parameter of Billing.bill() to: List<ConsumerRecord<?, Order>> records

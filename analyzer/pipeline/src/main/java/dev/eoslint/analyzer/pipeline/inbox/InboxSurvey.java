@@ -247,13 +247,17 @@ public record InboxSurvey(FlowCode code, Records records, StoreSetup stores) {
                 .allMatch(Expression.Creation.class::isInstance));
   }
 
-  /** Returns the methods that {@code host} calls for an access, and that also make a send. */
+  /** Returns the methods that make a send, and that {@code host} calls for or between accesses. */
   private List<String> sendersCalledBy(MethodSymbol host, List<DatabaseAccess> accesses) {
-    Set<Site> calls =
-        accesses.stream().flatMap(it -> it.at().siteIn(host).stream()).collect(Collectors.toSet());
+    List<Site> calls = accesses.stream().flatMap(it -> it.at().siteIn(host).stream()).toList();
     return sends()
         .flatMap(send -> send.frame().path().stream())
-        .filter(step -> calls.contains(step.site()))
+        .filter(step -> host.declaration().site().contains(step.site()))
+        .filter(
+            step ->
+                calls.stream().anyMatch(call -> Occurrence.BY_END.compare(call, step.site()) <= 0)
+                    && calls.stream()
+                        .anyMatch(call -> Occurrence.BY_END.compare(step.site(), call) <= 0))
         .map(CallStep::description)
         .distinct()
         .toList();
