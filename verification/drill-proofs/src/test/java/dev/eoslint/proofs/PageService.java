@@ -35,6 +35,7 @@ record PageService(Map<String, String> files) {
   private static final String IMPORTS =
       """
       import java.util.Map;
+      import org.apache.kafka.clients.consumer.ConsumerRecord;
       import org.apache.kafka.clients.consumer.OffsetAndMetadata;
       import org.apache.kafka.common.TopicPartition;
       import org.springframework.beans.factory.annotation.Autowired;
@@ -67,14 +68,12 @@ record PageService(Map<String, String> files) {
     return new PageService(files);
   }
 
-  /** Returns the inbox class and its table for the service, which does not call the class yet. */
+  /** Returns the inbox class and its table for the service. */
   private static Map<String, String> inboxOf(Map<String, String> service, Path root)
       throws IOException, CheckException {
     for (Map.Entry<String, String> file : service.entrySet()) {
       Files.createDirectories(root.resolve(file.getKey()).getParent());
-      Files.writeString(
-          root.resolve(file.getKey()),
-          file.getValue().replaceAll("(?s)inbox\\.runOnce\\(.*?\\{(.*?)}\\);", "$1"));
+      Files.writeString(root.resolve(file.getKey()), file.getValue());
     }
     LintRequest request = new LintRequest(root, List.of(root), LintSettings.defaults());
     Map<String, String> written = new LinkedHashMap<>();
