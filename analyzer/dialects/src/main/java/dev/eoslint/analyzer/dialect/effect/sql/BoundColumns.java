@@ -66,13 +66,13 @@ public final class BoundColumns {
                 }
               });
     } else if (!tokens.isWord(0, "INSERT")) {
-      for (int index = tokens.findAny(List.of("WHERE"), 0) + 2; index < tokens.size(); index++) {
+      int first = tokens.findAny(List.of("WHERE"), 0) + 2;
+      int position = tokens.between(0, first).questionMarks();
+      for (int index = first; index < tokens.size(); index++) {
+        position += tokens.between(index, index + 1).questionMarks();
         if (tokens.isSymbol(index - 1, "=")) {
           String column = tokens.get(index - 2).text();
-          tokens
-              .get(index)
-              .parameter(tokens.between(0, index + 1).questionMarks())
-              .ifPresent(place -> keys.put(column, place));
+          tokens.get(index).parameter(position).ifPresent(place -> keys.put(column, place));
         }
       }
     }
