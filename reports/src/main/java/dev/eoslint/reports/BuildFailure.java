@@ -4,7 +4,6 @@ import dev.eoslint.analyzer.knowledge.names.Folders;
 import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.suppression.SuppressionInsertion;
-import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.source.DeepStack;
@@ -36,7 +35,6 @@ public final class BuildFailure {
    * @param failFast whether the first failure ends the build. Its first line is then all that a CI
    *     server may show, and so also counts the findings of the other modules
    */
-  @Internal
   public record Mode(boolean quiet, boolean failFast) {
     /** A build without options. */
     public static final Mode USUAL = new Mode(false, true);
@@ -71,7 +69,6 @@ public final class BuildFailure {
   }
 
   /** Returns the failure of one module of a {@code build}. */
-  @Internal
   public String message(Path report, LintResult build, Mode mode) {
     FailingCauses causes = FailingCauses.of(result, failOn);
     List<Finding> failing =

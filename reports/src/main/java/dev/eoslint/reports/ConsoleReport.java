@@ -2,7 +2,6 @@ package dev.eoslint.reports;
 
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.model.CoverageGap;
-import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.RelatedSite;
@@ -143,7 +142,6 @@ public final class ConsoleReport implements Report {
    *
    * @param isNew is asked once for each finding to print; those that it rejects are only counted
    */
-  @Internal
   public void write(LintResult result, OutputStream out, Predicate<Finding> isNew)
       throws IOException {
     Writer findings = new OutputStreamWriter(out, StandardCharsets.UTF_8);

@@ -1,11 +1,9 @@
 package dev.eoslint.reports;
 
-import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.rule.Remedy;
 import java.util.List;
 
 /** Prints the code of a fix as it is, except for what a terminal or CI server would obey. */
-@Internal
 public final class FixCode {
 
   /** The indentation of code in a log, which no other line of a message has. */

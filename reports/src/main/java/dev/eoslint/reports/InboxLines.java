@@ -2,7 +2,6 @@ package dev.eoslint.reports;
 
 import dev.eoslint.analyzer.fixer.InboxOutcome;
 import dev.eoslint.analyzer.fixer.InboxTable;
-import dev.eoslint.analyzer.model.Internal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +11,6 @@ import java.util.List;
  *
  * @param workingFolder files below it are named relative to it, others by their absolute paths
  */
-@Internal
 public record InboxLines(InboxOutcome outcome, Path workingFolder) {
 
   /** Returns a line for each file, the statements for each table, and what to do next. */

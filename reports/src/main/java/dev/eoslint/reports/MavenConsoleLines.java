@@ -3,7 +3,6 @@ package dev.eoslint.reports;
 import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.model.CoverageGap;
-import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.RelatedSite;
@@ -48,7 +47,6 @@ public final class MavenConsoleLines {
    * @param heading the place, rule and sentence of its first line
    * @param members one finding for each place
    */
-  @Internal
   public record Message(Finding heading, List<Finding> members, List<Paragraph> body) {}
 
   private final LintResult result;
@@ -79,7 +77,6 @@ public final class MavenConsoleLines {
   }
 
   /** Returns the line of a finding for a log whose level does not tell its severity. */
-  @Internal
   public String withSeverity(Finding finding) {
     return "%s %s: %s: %s"
         .formatted(
@@ -90,7 +87,6 @@ public final class MavenConsoleLines {
   }
 
   /** Returns one message for each cause of some findings. */
-  @Internal
   public List<Message> messages(List<Finding> findings, boolean withReasons) {
     return FindingGroup.of(findings, sources).stream()
         .map(group -> message(group, withReasons))
@@ -163,7 +159,6 @@ public final class MavenConsoleLines {
    * Returns the gaps that are not advisory, without the {@link AnsweredGaps}. Of those that share
    * their remedy and that items of the main checks already stand for, it returns only the first.
    */
-  @Internal
   public List<CoverageGap> gapsToWarnOf() {
     NamedItems items = new NamedItems(result);
     // With failOnGaps, the failure of the build lists them.
@@ -178,7 +173,6 @@ public final class MavenConsoleLines {
   }
 
   /** Returns the items of the main checks that were not checked or are set aside. */
-  @Internal
   public List<String> mainCheckItems() {
     return new NamedItems(result)
         .lines(
@@ -192,7 +186,6 @@ public final class MavenConsoleLines {
   }
 
   /** Returns the line that counts the outcomes of each main check; empty without Kafka. */
-  @Internal
   public Optional<String> mainCheckCounts() {
     return MainCheckCounts.of(result);
   }
@@ -246,7 +239,6 @@ public final class MavenConsoleLines {
   }
 
   /** Returns the absolute path of a place's file; empty for a place in a jar. */
-  @Internal
   public Optional<String> fileOf(Site site) {
     return JarPlaces.contains(site)
         ? Optional.empty()

@@ -1,6 +1,5 @@
 package dev.eoslint.reports;
 
-import dev.eoslint.analyzer.model.Internal;
 import java.util.Map;
 import java.util.Objects;
 
@@ -10,7 +9,6 @@ import java.util.Objects;
  * @param text whole lines, each with its line feed
  * @param standIn what a later message prints instead of the same text
  */
-@Internal
 public record Paragraph(String text, String standIn) {
 
   /** Returns a paragraph that every message prints in full. */

@@ -1,7 +1,6 @@
 package dev.eoslint.reports;
 
 import dev.eoslint.analyzer.knowledge.names.Folders;
-import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.analyzer.source.Progress;
@@ -17,7 +16,6 @@ import java.util.function.LongSupplier;
  * Keeps track of what a run works on and of where its time has gone, and words both for people.
  * Times differ between runs, so these texts belong in no report and no cache. Thread-safe.
  */
-@Internal
 public final class RunProgress implements Progress {
 
   private static final Duration LONG_RUN = Duration.ofSeconds(30);

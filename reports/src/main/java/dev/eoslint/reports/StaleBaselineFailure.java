@@ -1,13 +1,11 @@
 package dev.eoslint.reports;
 
 import dev.eoslint.analyzer.lint.LintResult;
-import dev.eoslint.analyzer.model.Internal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** The last lines of a build that fails on {@code failOnStaleBaseline}; empty if it does not. */
-@Internal
 public final class StaleBaselineFailure {
 
   static final String HEADING = "The baseline needs pruning, and 'failOnStaleBaseline' is set.";

@@ -7,7 +7,6 @@ import dev.eoslint.analyzer.model.EvidentTransaction;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.FlowTrait;
 import dev.eoslint.analyzer.model.Grounds;
-import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionScope;
@@ -56,7 +55,6 @@ public final class ExternalEffectInTransaction implements Rule, ListenerAdviser 
               "in a transactional pipeline", "An abort has the record delivered again"));
 
   @Override
-  @Internal
   public Advice forDatabaseWrites(Flow listener, KafkaApplication application) {
     return new InboxAdvice(new EventKey(Optional.of(listener), /* ofRecord= */ true), application)
         .forListener();

@@ -4,7 +4,6 @@ import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.ProjectFolders;
 import dev.eoslint.analyzer.lint.SettingsFile;
-import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.BaselineName;
 import dev.eoslint.analyzer.source.Notice;
@@ -28,7 +27,6 @@ import java.util.stream.Stream;
  * @param settingsFile the file that the run has its settings from
  * @param command how to check one service with the tool in use, with {@code %s} for its folder
  */
-@Internal
 public record IgnoredServiceFiles(
     LintRequest request, Optional<Path> settingsFile, Comparison comparison, String command) {
   private static final Set<String> BUILD_FILES =

@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.fixer;
 
 import dev.eoslint.analyzer.lint.LintResult;
-import dev.eoslint.analyzer.model.Internal;
 import java.util.List;
 
 /**
@@ -12,7 +11,6 @@ import java.util.List;
  * @param tables the different tables that the new and the existing classes need
  * @param failures why a file was not added, in sentences
  */
-@Internal
 public record InboxOutcome(
     List<String> written,
     List<String> existing,

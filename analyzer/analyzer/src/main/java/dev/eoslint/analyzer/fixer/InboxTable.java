@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.fixer;
 
 import dev.eoslint.analyzer.model.InboxClass;
-import dev.eoslint.analyzer.model.Internal;
 import java.util.List;
 
 /**
@@ -9,7 +8,6 @@ import java.util.List;
  *
  * @param followsHibernate whether the class creates it where Hibernate generates the schema
  */
-@Internal
 public record InboxTable(String name, boolean followsHibernate) {
   private static final String COLUMNS =
       "id VARCHAR(255) NOT NULL PRIMARY KEY, outcome VARCHAR(4000), stored_at_millis NUMERIC(19) NOT NULL";

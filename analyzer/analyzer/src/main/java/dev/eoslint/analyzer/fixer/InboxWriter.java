@@ -11,7 +11,6 @@ import dev.eoslint.analyzer.lint.account.CheckedItem;
 import dev.eoslint.analyzer.model.FixContext;
 import dev.eoslint.analyzer.model.InboxCall;
 import dev.eoslint.analyzer.model.InboxClass;
-import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.Severity;
@@ -38,7 +37,6 @@ import java.util.stream.Stream;
  * @param files the files whose findings count, among those of the request's inputs
  * @param migration the absolute path of a new file for the statements that create the table
  */
-@Internal
 public record InboxWriter(
     Linter linter, LintRequest request, Predicate<Path> files, Optional<Path> migration) {
   private static final Pattern KOTLIN_FILE = Pattern.compile("(.*?)[^/]*\\.kt!(?:/.*)?");

@@ -4,7 +4,6 @@ import dev.eoslint.analyzer.knowledge.names.Folders;
 import dev.eoslint.analyzer.lint.account.MainCheckAccount;
 import dev.eoslint.analyzer.lint.suppression.Suppression;
 import dev.eoslint.analyzer.lint.suppression.SuppressionInsertion;
-import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Remedy;
 import dev.eoslint.analyzer.source.SourceTree;
@@ -18,7 +17,6 @@ import java.util.Optional;
  * @param line names the line that it goes above
  * @param accepted names what it accepts
  */
-@Internal
 public record AcceptingComment(Remedy.Snippet code, String line, String accepted) {
 
   /** Returns the comment for one place; empty in a file that takes none, such as JSON or Scala. */

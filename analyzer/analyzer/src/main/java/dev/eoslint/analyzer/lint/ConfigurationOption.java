@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.lint;
 
-import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.RuntimeFacts;
 import dev.eoslint.analyzer.model.RuntimeFacts.Configuration;
 import dev.eoslint.analyzer.model.Site;
@@ -28,7 +27,6 @@ import java.util.stream.Stream;
  * @param start the folder that paths are tried from first. One in a parent POM is meant from
  *     further up
  */
-@Internal
 public record ConfigurationOption(ProjectFolders folders, Path start) {
   /** A single letter before a colon is a drive. */
   private static final Pattern ENVIRONMENT = Pattern.compile("[\\w-]{2,}(?=:(?!//))");

@@ -2,7 +2,6 @@ package dev.eoslint.analyzer.lint;
 
 import dev.eoslint.analyzer.lint.account.MainCheckAccount;
 import dev.eoslint.analyzer.model.CoverageGap;
-import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.guarantee.Guarantee;
 import dev.eoslint.analyzer.model.guarantee.PipelineVerdict;
@@ -39,7 +38,7 @@ public record Coverage(
     int unknownPipelines,
     List<CoverageGap> gapsWithFinding,
     Set<String> partialRules,
-    @Internal MainCheckAccount mainChecks) {
+    MainCheckAccount mainChecks) {
 
   /** No clients and no gaps. */
   public static final Coverage EMPTY = new Coverage(0, 0, 0, 0, 0, List.of());
@@ -158,7 +157,6 @@ public record Coverage(
   }
 
   /** Returns the same counts and gaps with other items of the main checks. */
-  @Internal
   public Coverage withMainChecks(MainCheckAccount account) {
     return with(gaps, gapsWithFinding, partialRules, account);
   }

@@ -3,7 +3,6 @@ package dev.eoslint.analyzer.lint;
 import dev.eoslint.analyzer.lint.account.MainCheck;
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.Flow;
-import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.RelatedSite;
@@ -19,7 +18,6 @@ import java.util.stream.Stream;
  * The transactional pipelines that make a reported call. The call gets one finding however many
  * they are, but each of them repeats it on its own.
  */
-@Internal
 public final class EffectCallers {
 
   static final EffectCallers NONE =

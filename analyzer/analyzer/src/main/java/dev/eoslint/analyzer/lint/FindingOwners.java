@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.lint;
 
 import dev.eoslint.analyzer.lint.account.MainCheckAccount;
-import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
 import java.util.Collections;
@@ -19,7 +18,6 @@ import java.util.stream.Stream;
  * Decides whose findings a run has made, for the command, Maven and Gradle alike. A finding belongs
  * to the folder of its line, and to each application that it harms.
  */
-@Internal
 public final class FindingOwners {
 
   /** Knows no application, so that a finding belongs only to its line. */

@@ -4,7 +4,6 @@ import dev.eoslint.analyzer.model.DeadBranch;
 import dev.eoslint.analyzer.model.DeployedSetting;
 import dev.eoslint.analyzer.model.FixContext;
 import dev.eoslint.analyzer.model.Flow;
-import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Suspect;
 import dev.eoslint.analyzer.model.UsedGuess;
@@ -30,8 +29,8 @@ public record Inspection(
     List<Suspect> suspects,
     List<DeadBranch> deadBranches,
     List<UsedGuess> guesses,
-    @Internal List<DeployedSetting> settings,
-    @Internal List<FixContext> fixContexts) {
+    List<DeployedSetting> settings,
+    List<FixContext> fixContexts) {
 
   /** Copies the lists. */
   public Inspection {
@@ -44,7 +43,6 @@ public record Inspection(
   }
 
   /** Creates one without what a fix needs. */
-  @Internal
   public Inspection(
       PipelineVerdict pipeline,
       List<Site> code,

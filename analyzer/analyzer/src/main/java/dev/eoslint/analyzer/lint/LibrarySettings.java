@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.lint;
 
-import dev.eoslint.analyzer.model.Internal;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +27,7 @@ public record LibrarySettings(
     Optional<Path> cache,
     Map<Path, List<Path>> moduleClassPaths,
     List<Path> classes,
-    @Internal Optional<Path> builtIn,
+    Optional<Path> builtIn,
     Optional<Path> mavenRepository) {
   /** Reads the jars that a build tool names, and keeps nothing between runs. */
   public static final LibrarySettings DEFAULT =
@@ -61,7 +60,6 @@ public record LibrarySettings(
   }
 
   /** Creates settings without a Maven repository. */
-  @Internal
   public LibrarySettings(
       boolean read,
       List<Path> classPath,
@@ -108,7 +106,6 @@ public record LibrarySettings(
   }
 
   /** Returns these settings for a copy of the tree in {@code root}. */
-  @Internal
   public LibrarySettings forCopyOf(Path root) {
     return new LibrarySettings(
         read, classPath, cache, moduleClassPaths, classes, Optional.of(root), mavenRepository);

@@ -2,7 +2,6 @@ package dev.eoslint.analyzer.lint;
 
 import dev.eoslint.analyzer.fix.Fixes;
 import dev.eoslint.analyzer.lint.account.MainCheckAccount;
-import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Finding;
@@ -53,7 +52,7 @@ public record LintResult(
     Guarantees guarantees,
     Fixes fixes,
     Mistakes mistakes,
-    @Internal FindingOwners owners) {
+    FindingOwners owners) {
 
   /** Copies the lists. */
   public LintResult {
@@ -256,7 +255,6 @@ public record LintResult(
   }
 
   /** Returns this result with other items of the main checks. */
-  @Internal
   public LintResult withMainChecks(MainCheckAccount account) {
     return with(any -> true, coverage.withMainChecks(account), owners);
   }
@@ -304,13 +302,11 @@ public record LintResult(
   }
 
   /** Keeps the {@code selected} parts of findings, and all else that is at the given sites. */
-  @Internal
   public LintResult restrictedTo(Predicate<Finding> selected, Predicate<Site> sites) {
     return restrictedTo(selected, sites, place -> false);
   }
 
   /** Also keeps the items at the {@code unchecked} places that a main check has not decided. */
-  @Internal
   public LintResult restrictedTo(
       Predicate<Finding> selected, Predicate<Site> sites, Predicate<Site> unchecked) {
     List<Finding> outside =
@@ -321,7 +317,6 @@ public record LintResult(
   }
 
   /** Returns this result with other versions of some parts of its open findings. */
-  @Internal
   public LintResult replacing(Map<Finding, Finding> parts) {
     List<Finding> open =
         findings.stream()
@@ -334,7 +329,6 @@ public record LintResult(
   }
 
   /** Returns this result with some findings harming only the applications of these callers. */
-  @Internal
   public LintResult blaming(Map<Finding, List<EffectCallers.Caller>> callers) {
     return with(any -> true, coverage, owners.narrowedTo(callers));
   }

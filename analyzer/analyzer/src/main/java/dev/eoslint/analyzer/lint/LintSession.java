@@ -3,7 +3,6 @@ package dev.eoslint.analyzer.lint;
 import dev.eoslint.analyzer.analysis.AnalysisCache;
 import dev.eoslint.analyzer.dialect.effect.catalogue.DeclaredClient;
 import dev.eoslint.analyzer.lint.peer.PeerFiles;
-import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.project.Project;
 import dev.eoslint.analyzer.project.ProjectReader;
 import dev.eoslint.analyzer.source.DeepStack;
@@ -72,7 +71,6 @@ public final class LintSession {
    * were read and parsed with the runs over the whole project. The result is not cut at the minimum
    * severity, as a comparison with a baseline needs it.
    */
-  @Internal
   public LintResult lintAround(
       Predicate<Path> files, LintRequest request, BooleanSupplier cancelled) {
     return run(request, files, until(cancelled));

@@ -4,7 +4,6 @@ import dev.eoslint.analyzer.dialect.effect.catalogue.DeclaredClient;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.lint.account.MainCheck;
 import dev.eoslint.analyzer.lint.account.MainCheckAccount;
-import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.RuntimeFacts;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Severity;
@@ -449,7 +448,6 @@ public record LintSettings(
   }
 
   /** Returns the severity that is chosen for a rule in a file, given relative to the root. */
-  @Internal
   public Optional<Severity> severityIn(String rule, String file) {
     return ruleIn(rule, file).flatMap(RuleSetting::severity);
   }

@@ -5,7 +5,6 @@ import dev.eoslint.analyzer.analysis.KnownLibraries;
 import dev.eoslint.analyzer.analysis.ReadApplication;
 import dev.eoslint.analyzer.analysis.ReadOptions;
 import dev.eoslint.analyzer.coverage.UnsupportedCode;
-import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.project.Project;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleDescription;
@@ -105,7 +104,6 @@ public final class Linter {
    * that they have in common once. Its results are not cut at the minimum severity, since a finding
    * that has become an info must not be taken for another one.
    */
-  @Internal
   public BiFunction<LintRequest, Progress, LintResult> forRevisions() {
     LintSession session = openSession();
     return (request, progress) -> {

@@ -4,7 +4,6 @@ import dev.eoslint.analyzer.baseline.Extent;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
-import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Suspect;
@@ -136,7 +135,6 @@ public final class Mistakes {
    * Returns how many other effects of the finding's kind its pipelines have that are safe to
    * repeat; empty if it is not at an effect.
    */
-  @Internal
   public OptionalInt safeCallsBeside(Finding finding) {
     Set<Site> beside = safeCalls.get(finding.site());
     return beside == null ? OptionalInt.empty() : OptionalInt.of(beside.size());

@@ -4,7 +4,6 @@ import dev.eoslint.analyzer.config.ConfigDocument;
 import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.ConfigFile;
 import dev.eoslint.analyzer.config.ConfigReaders;
-import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.guarantee.Promise;
 import dev.eoslint.analyzer.source.FileKind;
@@ -76,7 +75,6 @@ public final class SettingsFile {
   }
 
   /** Rewrites the places in a settings file so that reports can show them like any other. */
-  @Internal
   public static LintSettings relativeTo(Path root, LintSettings settings) {
     UnaryOperator<Site> relative =
         site -> {

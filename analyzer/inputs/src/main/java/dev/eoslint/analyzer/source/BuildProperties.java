@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.source;
 
-import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.source.path.RunInput;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -14,7 +13,6 @@ import java.util.Optional;
  *
  * @param values by name; that of a secret is emptied, so that no report can quote it
  */
-@Internal
 public record BuildProperties(Map<String, String> values) {
 
   /** Creates an immutable copy without the values of secrets. */

@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.source;
 
 import dev.eoslint.analyzer.knowledge.names.Folders;
-import dev.eoslint.analyzer.model.Internal;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -51,7 +50,6 @@ public enum FileKind {
    * Any other text that may hold settings, such as Terraform or a Makefile. It is only searched, so
    * {@link #of} never returns it and {@link SourceTree#files()} leaves it out.
    */
-  @Internal
   OTHER_TEXT;
 
   private static final Pattern DOCKERFILE =

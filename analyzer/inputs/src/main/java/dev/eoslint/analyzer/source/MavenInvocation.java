@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.source;
 
-import dev.eoslint.analyzer.model.Internal;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +15,6 @@ import java.util.Optional;
  * @param parents the POMs of the parents outside the reactor as XML, by artifact id
  * @param checkout the root that Maven builds in, if the tree is a copy of another revision
  */
-@Internal
 public record MavenInvocation(
     BuildProperties user,
     BuildProperties system,

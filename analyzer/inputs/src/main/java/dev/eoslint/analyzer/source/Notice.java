@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.source;
 
-import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.Site;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -15,8 +14,7 @@ import java.util.Comparator;
  * @param isFault whether the cause is a bug in eoslint rather than the input
  * @param isProminent whether it is a note that even the reports without other notes show
  */
-public record Notice(
-    Level level, Site site, String message, boolean isFault, @Internal boolean isProminent)
+public record Notice(Level level, Site site, String message, boolean isFault, boolean isProminent)
     implements Comparable<Notice> {
 
   private static final String PLEASE_REPORT = "Please report this fault of eoslint.";
@@ -37,7 +35,6 @@ public record Notice(
   }
 
   /** Returns a note that the user must not miss. */
-  @Internal
   public static Notice prominent(Site site, String message) {
     return new Notice(Level.NOTE, site, message, false, true);
   }

@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.source;
 
-import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.Site;
 import java.util.concurrent.CancellationException;
 
@@ -18,13 +17,11 @@ public interface Progress {
    *
    * @param folder from the root; empty for the root itself
    */
-  @Internal
   default Progress inModule(String folder) {
     return this;
   }
 
   /** Work on an entry point begins, such as a run of its code or a search for its failures. */
-  @Internal
   default Activity begin(String entryPoint, Site declaration) {
     return () -> {};
   }
@@ -45,7 +42,6 @@ public interface Progress {
   }
 
   /** Work that has begun. */
-  @Internal
   @FunctionalInterface
   interface Activity {
     /** The work is over, whether or not it has succeeded. */

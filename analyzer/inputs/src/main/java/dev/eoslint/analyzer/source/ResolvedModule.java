@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.source;
 
-import dev.eoslint.analyzer.model.Internal;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -35,8 +34,8 @@ public record ResolvedModule(
     List<Path> classPath,
     List<Path> usedModules,
     CompiledClasses classes,
-    @Internal Optional<MavenInvocation> invocation,
-    @Internal boolean resolved) {
+    Optional<MavenInvocation> invocation,
+    boolean resolved) {
 
   /** Creates an immutable description. */
   public ResolvedModule {
@@ -65,7 +64,6 @@ public record ResolvedModule(
   }
 
   /** Describes a module of which only the invocation of Maven is known. */
-  @Internal
   public static ResolvedModule unresolved(Path folder, MavenInvocation invocation) {
     return new ResolvedModule(
         folder,

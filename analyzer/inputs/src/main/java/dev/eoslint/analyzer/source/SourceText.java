@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.source;
 
-import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.index.FileBuffer;
 import dev.eoslint.analyzer.source.index.FileBytes;
@@ -62,7 +61,6 @@ public final class SourceText {
   }
 
   /** Returns the text with spaces in place of its comments. Searches read this, parsers do not. */
-  @Internal
   public SourceText withoutComments() {
     SourceText known = code;
     if (known == null) {
@@ -79,13 +77,11 @@ public final class SourceText {
   }
 
   /** Returns whether {@code part} occurs outside of comments. */
-  @Internal
   public boolean mentions(String part) {
     return content.contains(part) && withoutComments().content.contains(part);
   }
 
   /** Returns whether {@code word} is found outside of comments. */
-  @Internal
   public boolean mentions(Pattern word) {
     return word.matcher(content).find() && word.matcher(withoutComments().content).find();
   }

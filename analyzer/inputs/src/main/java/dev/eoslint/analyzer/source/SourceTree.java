@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.source;
 
-import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.ignore.TreePath;
 import dev.eoslint.analyzer.source.index.FileBuffer;
@@ -170,7 +169,6 @@ public final class SourceTree {
   }
 
   /** Returns the other text files that may hold settings, sorted by path. */
-  @Internal
   public List<SourceFile> otherTexts() {
     return filesOf(revisions, FileKind.OTHER_TEXT::equals);
   }
@@ -181,7 +179,6 @@ public final class SourceTree {
    *
    * @param words ASCII text of at least two characters
    */
-  @Internal
   public List<SourceFile> containingAny(List<SourceFile> among, List<String> words) {
     WordMatcher matcher = WordMatcher.ignoringCase(words);
     FileBuffer buffer = new FileBuffer();
@@ -194,7 +191,6 @@ public final class SourceTree {
    * Returns a test, for one thread, that all files pass that have each of {@code names} in some
    * spelling, and a few others. A file is read once for all such tests, and is not decoded.
    */
-  @Internal
   public Predicate<SourceFile> perhapsSpelling(List<String> names) {
     FileBuffer buffer = new FileBuffer();
     return file -> {

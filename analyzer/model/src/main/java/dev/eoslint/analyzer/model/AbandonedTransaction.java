@@ -12,7 +12,7 @@ import java.util.List;
  * @param proof how far it is proven that the transaction is open there
  */
 public record AbandonedTransaction(
-    Site site, Means means, Site begin, List<CallStep> path, @Internal Proof proof) {
+    Site site, Means means, Site begin, List<CallStep> path, Proof proof) {
 
   /** Copies the path. */
   public AbandonedTransaction {

@@ -14,13 +14,9 @@ import java.util.Optional;
  * @param module that of the reader. Applications that share its code each have a consumer there
  */
 public record AssumedSettings(
-    Site reader,
-    Consumer source,
-    @Internal Optional<String> searched,
-    @Internal Optional<ApplicationModule> module) {
+    Site reader, Consumer source, Optional<String> searched, Optional<ApplicationModule> module) {
 
   /** Creates settings that count for the reader in any module. */
-  @Internal
   public AssumedSettings(Site reader, Consumer source, Optional<String> searched) {
     this(reader, source, searched, Optional.empty());
   }
@@ -31,7 +27,6 @@ public record AssumedSettings(
   }
 
   /** Returns these settings for the reader of one module. */
-  @Internal
   public AssumedSettings in(ApplicationModule owner) {
     return new AssumedSettings(reader, source, searched, Optional.of(owner));
   }
@@ -41,14 +36,12 @@ public record AssumedSettings(
   }
 
   /** Returns whether a search for {@code key} has found the settings of a reader. */
-  @Internal
   public static boolean areSearched(String key, Consumer reader, KafkaApplication application) {
     return application.consuming().assumedSettings().stream()
         .anyMatch(assumed -> assumed.isFor(reader) && assumed.searched().equals(Optional.of(key)));
   }
 
   /** Returns the settings that a reader may get, if it does not matter for {@code key} which. */
-  @Internal
   public static List<Consumer> agreeingOn(
       String key, Consumer reader, KafkaApplication application) {
     List<Consumer> sources =

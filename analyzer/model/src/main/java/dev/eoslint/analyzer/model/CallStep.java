@@ -13,8 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param callee the name of the method that it enters, in its declaration; empty for a function or
  *     a task
  */
-public record CallStep(
-    Site site, String description, @Internal TargetChoice choice, @Internal Optional<Site> callee) {
+public record CallStep(Site site, String description, TargetChoice choice, Optional<Site> callee) {
 
   /** Creates a step that enters no declared method, and whose target is not in doubt. */
   public CallStep(Site site, String description) {

@@ -15,7 +15,6 @@ import java.util.Set;
  * @param site where it is set, or where it is missing
  * @param source the consumer whose settings the client is assumed to get, in place of its own
  */
-@Internal
 public record Candidate(
     ClientConfig config,
     Optional<Setting> setting,

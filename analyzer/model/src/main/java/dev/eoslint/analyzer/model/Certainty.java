@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.model;
 
 /** How sure the value of a setting is, from the strongest to the weakest. */
-@Internal
 public enum Certainty {
   PROVEN,
   /** It holds under assumptions that a finding or verdict has to state. */

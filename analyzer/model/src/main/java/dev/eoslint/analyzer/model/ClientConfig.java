@@ -35,7 +35,7 @@ public record ClientConfig(
     Optional<Site> beginning,
     Optional<KeyNaming> naming,
     Optional<String> unreadSource,
-    @Internal Optional<UnseenInput> unseen) {
+    Optional<UnseenInput> unseen) {
 
   /** Copies the lists. */
   public ClientConfig {
@@ -120,7 +120,6 @@ public record ClientConfig(
   }
 
   /** Returns this configuration with what has made it incomplete. */
-  @Internal
   public ClientConfig withUnseen(Optional<UnseenInput> input) {
     return knownAs(complete, naming, unreadSource, input);
   }

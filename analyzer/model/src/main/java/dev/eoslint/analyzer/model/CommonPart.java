@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 
 /** A kind of value that every instance of an application comes to, even if its text is unknown. */
-@Internal
 public enum CommonPart {
   /** The values that a count from a constant runs through, such as the index of a worker. */
   COUNTER("counter"),

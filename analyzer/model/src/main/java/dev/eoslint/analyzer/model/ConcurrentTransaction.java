@@ -21,7 +21,7 @@ public record ConcurrentTransaction(
     Optional<Site> producer,
     List<CallStep> path,
     Explanation explanation,
-    @Internal Proof proof) {
+    Proof proof) {
 
   /** Creates a transaction whose threads overlap, unless they {@code mayTakeTurns}. */
   public ConcurrentTransaction(

@@ -29,14 +29,13 @@ public record Consumer(
     boolean readsRecords,
     Copies copies,
     ApplicationModule module,
-    @Internal List<String> topicPatterns)
+    List<String> topicPatterns)
     implements Client {
 
   /**
    * Returns whether it has a group whatever its settings show. A listener container takes one from
    * the listener or from its own properties, and cannot commit in a transaction without it.
    */
-  @Internal
   public boolean getsGroupFromContainer() {
     return framework.managesClients() && !framework.takesCheckpoints();
   }

@@ -23,7 +23,7 @@ public record ConsumerProtocol(
     List<AheadOffsets> aheadOffsets,
     List<AssumedPipeline> assumedPipelines,
     List<AssumedSettings> assumedSettings,
-    @Internal List<ReplyContainer> replyContainers) {
+    List<ReplyContainer> replyContainers) {
 
   /** Copies the lists. */
   public ConsumerProtocol {

@@ -14,7 +14,7 @@ public sealed interface Copies {
    *     creates it again while the earlier ones stay open"}
    * @param proof how far it is proven that they are in use at the same time
    */
-  record Several(Site site, String explanation, @Internal Proof proof) implements Copies {
+  record Several(Site site, String explanation, Proof proof) implements Copies {
     /** Creates the copies that a framework is declared to make. */
     public Several(Site site, String explanation) {
       this(site, explanation, Proof.COMPLETE);

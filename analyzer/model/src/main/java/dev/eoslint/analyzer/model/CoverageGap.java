@@ -24,7 +24,7 @@ public record CoverageGap(
     List<String> pipelines,
     boolean uncompiled,
     ClassPathAdvice advice,
-    @Internal boolean headline)
+    boolean headline)
     implements Comparable<CoverageGap> {
   private static final Comparator<CoverageGap> ORDER =
       Comparator.comparing((CoverageGap gap) -> !gap.headline)

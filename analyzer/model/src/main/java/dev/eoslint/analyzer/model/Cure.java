@@ -13,7 +13,6 @@ import java.util.Optional;
  * @param needs all its preconditions; empty only if it works in any surroundings
  * @param inbox the class that the code calls, if it is an inbox
  */
-@Internal
 public record Cure(
     String text, Optional<String> java, List<Need> needs, Optional<InboxClass> inbox) {
   /** Copies the list. */

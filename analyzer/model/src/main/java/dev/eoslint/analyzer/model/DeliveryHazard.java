@@ -146,8 +146,8 @@ public sealed interface DeliveryHazard {
       String assumption,
       Optional<HarmContext> context,
       Explanation explanation,
-      @Internal Optional<EvidenceClass> evidence,
-      @Internal List<TargetChoice> choices)
+      Optional<EvidenceClass> evidence,
+      List<TargetChoice> choices)
       implements DeliveryHazard {
 
     /** Creates a harm without an evidence class. */
@@ -235,7 +235,6 @@ public sealed interface DeliveryHazard {
     }
 
     /** Returns this harm with the choices of call targets on which it rests. */
-    @Internal
     public ProvenHarm withChoices(List<TargetChoice> chosen) {
       return new ProvenHarm(
           site,
@@ -339,7 +338,6 @@ public sealed interface DeliveryHazard {
        */
       MARKED_UNSENT,
       /** A call of an inbox class has the id of an earlier one for the same record. */
-      @Internal
       SHARED_INBOX_ID
     }
   }
@@ -350,7 +348,6 @@ public sealed interface DeliveryHazard {
    * @param site the factory or its handler; the listener if the framework makes the factory
    * @param certain whether all code that configures the container is known
    */
-  @Internal
   record ContainerDefault(
       Site site, Behavior behavior, Site listener, boolean certain, Explanation explanation)
       implements DeliveryHazard {
@@ -569,7 +566,7 @@ public sealed interface DeliveryHazard {
    *     cannot choose a manager at all
    * @param lookup the details
    */
-  record UnnamedManager(Site site, Optional<Site> write, @Internal Optional<ManagerLookup> lookup)
+  record UnnamedManager(Site site, Optional<Site> write, Optional<ManagerLookup> lookup)
       implements DeliveryHazard {
     /** Creates a hazard without the details. */
     public UnnamedManager(Site site, Optional<Site> write) {
@@ -578,7 +575,6 @@ public sealed interface DeliveryHazard {
   }
 
   /** A bean, or an annotation that names a manager, does not get the one that it needs. */
-  @Internal
   record UnfitManager(ManagerLookup lookup) implements DeliveryHazard {
     @Override
     public Site site() {
@@ -600,11 +596,10 @@ public sealed interface DeliveryHazard {
       String fix,
       List<CallStep> path,
       Explanation explanation,
-      @Internal Optional<String> doubt,
-      @Internal boolean unreadSettings)
+      Optional<String> doubt,
+      boolean unreadSettings)
       implements DeliveryHazard {
     /** Creates a hazard of an application whose settings were all read. */
-    @Internal
     public SendWithoutTransaction(
         Site site,
         Site entry,
@@ -650,7 +645,7 @@ public sealed interface DeliveryHazard {
       Site configuration,
       boolean overridable,
       String fix,
-      @Internal Optional<String> doubt)
+      Optional<String> doubt)
       implements DeliveryHazard {
     /** Creates a hazard that nothing puts in doubt. */
     public FactoryWithoutPrefix(

@@ -13,7 +13,6 @@ import java.util.stream.Collectors;
  * @param traits a flow with one of these is searched
  * @param entries so is a flow that starts at one of these
  */
-@Internal
 public record Demand(Set<FlowTrait> traits, Set<Site> entries) {
   /** All flows. */
   public static final Demand EVERYTHING = new Demand(Set.of(FlowTrait.values()), Set.of());

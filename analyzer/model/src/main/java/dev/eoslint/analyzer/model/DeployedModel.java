@@ -7,7 +7,6 @@ import java.util.Map;
  *
  * @param environments their names, for the modules that have named ones
  */
-@Internal
 public record DeployedModel(
     Map<ApplicationModule, String> environments, KafkaApplication application) {
 

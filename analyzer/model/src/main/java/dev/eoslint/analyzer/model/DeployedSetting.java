@@ -12,7 +12,6 @@ import java.util.Optional;
  * @param site where the value is written, or where the key is missing
  * @param byDefault whether nothing is seen to set the key
  */
-@Internal
 public record DeployedSetting(
     String environment,
     MainSetting setting,

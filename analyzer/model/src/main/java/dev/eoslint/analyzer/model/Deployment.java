@@ -21,7 +21,7 @@ public record Deployment(
     int instances,
     Names names,
     Optional<ApplicationModule> module,
-    @Internal boolean exact) {
+    boolean exact) {
 
   /** Creates one whose number includes the instances of an update. */
   public Deployment(

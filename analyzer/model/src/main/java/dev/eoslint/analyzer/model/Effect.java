@@ -31,7 +31,7 @@ public record Effect(
     Basis basis,
     Optional<String> declarableType,
     boolean failsOnRetry,
-    @Internal Optional<PassGrounds.OfCall> grounds)
+    Optional<PassGrounds.OfCall> grounds)
     implements Action {
 
   /** Copies the lists. */
@@ -109,7 +109,6 @@ public record Effect(
   }
 
   /** Returns whether a duplicate check skips it in a retry. */
-  @Internal
   public boolean hasDuplicateCheck() {
     return evidence.stream()
         .anyMatch(
@@ -184,7 +183,6 @@ public record Effect(
      */
     UNCONFIRMED_KEY,
     /** It removes a file or object that an earlier call of a retry may need. */
-    @Internal
     REMOVED_INPUT
   }
 }

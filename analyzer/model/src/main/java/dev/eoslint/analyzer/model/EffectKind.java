@@ -66,7 +66,6 @@ public enum EffectKind {
   }
 
   /** Returns whether it is a request to another service, which an idempotency key can protect. */
-  @Internal
   public boolean isRequest() {
     return this == HTTP || this == REMOTE_CALL || this == PAYMENT;
   }

@@ -12,7 +12,6 @@ import java.util.List;
  *     transaction
  * @param transactions the begins of the transactions around it
  */
-@Internal
 public record EntityChange(
     Site site, String field, boolean repeatable, boolean ofSender, List<Site> transactions) {
 

@@ -22,14 +22,12 @@ public final class Environments {
   }
 
   /** Returns whether a name is that of production, unlike {@code pre-prod}. */
-  @Internal
   public static boolean isProduction(String name) {
     return Guess.PRODUCTION_WORD.occursIn(name)
         && Collections.disjoint(List.of(name.split("[/._-]+")), List.of("non", "pre"));
   }
 
   /** Returns whether a word of {@code name} is that of production or of a stage before it. */
-  @Internal
   public static boolean isStage(String name) {
     return Guess.STAGE_WORD.occursIn(name) || Guess.PRODUCTION_WORD.occursIn(name);
   }
@@ -38,7 +36,6 @@ public final class Environments {
    * Returns whether a word of {@code name} is that of a stage for development, such as {@code
    * dev2}.
    */
-  @Internal
   public static boolean isDevelopmentStage(String name) {
     return !isProduction(name)
         && Stream.of(name.replaceAll("\\d", "").split("[/._-]+"))
@@ -49,7 +46,6 @@ public final class Environments {
   /**
    * Returns whether a file or its folder is named for such a stage, even if it has no alternative.
    */
-  @Internal
   public static boolean isDevelopmentFile(String path) {
     List<String> names = List.of(path.split("/"));
     return names.stream()
@@ -61,7 +57,6 @@ public final class Environments {
    * Returns whether nobody deploys a profile, unlike {@code docker} or {@code demo}, which may be
    * all that a project has.
    */
-  @Internal
   public static boolean isNeverDeployed(String profile) {
     return isDevelopmentStage(profile)
         || Words.of(profile).stream()
@@ -69,7 +64,6 @@ public final class Environments {
   }
 
   /** Returns whether a word names a cluster on a developer's machine. */
-  @Internal
   public static boolean isLocalCluster(String word) {
     return Set.of("minikube", "kind", "k3d", "desktop").contains(word);
   }

@@ -3,7 +3,6 @@ package dev.eoslint.analyzer.model;
 import java.util.List;
 
 /** What the syntax shows, whether or not the interpreter could follow it. */
-@Internal
 public record EvidentFacts(
     List<EvidentTransaction> transactions,
     List<TopicSource> topics,

@@ -11,7 +11,6 @@ import java.util.List;
  * @param code its statements
  * @param effects those that are in no {@link TransactionScope}, as the producer was not followed
  */
-@Internal
 public record EvidentTransaction(
     Site site,
     boolean bySend,

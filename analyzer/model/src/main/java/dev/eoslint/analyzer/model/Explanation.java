@@ -13,10 +13,7 @@ import java.util.Optional;
  * @param cures what to advise instead of {@code fix}, in order, as far as their preconditions allow
  */
 public record Explanation(
-    Optional<String> message,
-    Optional<String> why,
-    Optional<String> fix,
-    @Internal List<Cure> cures) {
+    Optional<String> message, Optional<String> why, Optional<String> fix, List<Cure> cures) {
 
   /** Leaves all words to the rule. */
   public static final Explanation NONE =
@@ -56,7 +53,6 @@ public record Explanation(
   /**
    * Returns this explanation with cures, so that its fix is only given if none of them can work.
    */
-  @Internal
   public Explanation offering(List<Cure> offered) {
     return new Explanation(message, why, fix, offered);
   }

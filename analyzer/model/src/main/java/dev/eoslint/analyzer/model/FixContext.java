@@ -11,7 +11,6 @@ import java.util.Optional;
  * @param calls its effects that are not safe to repeat by themselves
  * @param missingInbox the inbox class that its code uses already, if that is not written yet
  */
-@Internal
 public record FixContext(
     Optional<RecordVariable> record,
     Optional<Database> database,

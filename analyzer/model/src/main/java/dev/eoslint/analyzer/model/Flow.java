@@ -111,7 +111,6 @@ public record Flow(
   }
 
   /** Returns whether it commits offsets or sends records in a Kafka transaction. */
-  @Internal
   public boolean isTransactional() {
     return Stream.concat(
             claims.stream(), outputs.stream().flatMap(output -> output.confirmation().stream()))
@@ -122,7 +121,6 @@ public record Flow(
   }
 
   /** Returns whether it commits its offsets in a transaction, so that an abort repeats its work. */
-  @Internal
   public boolean commitsInTransaction() {
     return claims.stream().anyMatch(claim -> claim.fact() == Claim.Commit.IN_TRANSACTION);
   }

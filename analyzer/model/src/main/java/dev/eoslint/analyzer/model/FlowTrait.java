@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.model;
 
 /** What is known of a flow before its crash search, and limits the findings that this can give. */
-@Internal
 public enum FlowTrait {
   /** It reads records. */
   CONSUMER,

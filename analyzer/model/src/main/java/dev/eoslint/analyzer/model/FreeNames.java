@@ -3,7 +3,6 @@ package dev.eoslint.analyzer.model;
 import java.util.function.Predicate;
 
 /** Names the variables of a {@link Cure} so that they do not collide with the user's. */
-@Internal
 public final class FreeNames {
   private FreeNames() {}
 

@@ -4,7 +4,6 @@ package dev.eoslint.analyzer.model;
  * What a verdict's gap is about. With its place, that identifies the gap to code, since its texts
  * are for people and may be masked.
  */
-@Internal
 public sealed interface GapSubject {
 
   /** The subject of most gaps. */

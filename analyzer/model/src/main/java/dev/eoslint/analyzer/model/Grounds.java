@@ -59,7 +59,6 @@ public record Grounds(
       /** A {@link DeadBranch} never runs. */
       DEAD_BRANCH,
       /** A default of the listener's container never comes into play. */
-      @Internal
       CONTAINER_DEFAULT
     }
   }
@@ -79,7 +78,7 @@ public record Grounds(
       GapKind kind,
       ClassPathAdvice advice,
       List<String> rules,
-      @Internal GapSubject subject) {
+      GapSubject subject) {
 
     /** Copies the rules. */
     public Gap {
@@ -120,7 +119,6 @@ public record Grounds(
     }
 
     /** Returns the same gap with another subject. */
-    @Internal
     public Gap about(GapSubject other) {
       return new Gap(doubt, site, reason, remedy, kind, advice, rules, other);
     }
@@ -145,10 +143,8 @@ public record Grounds(
     /** The run asked for no finding that a search of the pipeline could give. */
     NOT_SEARCHED,
     /** The code gets records from a consumer that was not found. */
-    @Internal
     UNKNOWN_CONSUMER,
     /** A call of an inbox class may change what its work does, or skip a new record. */
-    @Internal
     UNPROVEN_INBOX
   }
 
@@ -193,7 +189,6 @@ public record Grounds(
   }
 
   /** Returns grounds that hold an assumption of any kind. */
-  @Internal
   public static Grounds assumed(Assumption assumption) {
     return new Grounds(List.of(), List.of(), List.of(assumption), List.of());
   }
@@ -220,7 +215,6 @@ public record Grounds(
   }
 
   /** Returns grounds that hold a coverage gap, with what it means for one pipeline. */
-  @Internal
   public static Grounds repeating(CoverageGap gap, String reason) {
     return open(
         new Gap(

@@ -21,11 +21,10 @@ public record IdempotencyEvidence(
     boolean accepted,
     Optional<FailureDomain> domain,
     Kind kind,
-    @Internal Optional<PassGrounds.OfCall> grounds,
-    @Internal Optional<String> header) {
+    Optional<PassGrounds.OfCall> grounds,
+    Optional<String> header) {
 
   /** Creates evidence that is in no HTTP header. */
-  @Internal
   public IdempotencyEvidence(
       Site site,
       String description,
@@ -59,14 +58,12 @@ public record IdempotencyEvidence(
   }
 
   /** Returns the same evidence with these grounds. */
-  @Internal
   public IdempotencyEvidence giving(PassGrounds.OfCall proven) {
     return new IdempotencyEvidence(
         site, description, accepted, domain, kind, Optional.of(proven), header);
   }
 
   /** Returns the same evidence, which is no longer enough for a main check to pass. */
-  @Internal
   public IdempotencyEvidence withoutGrounds() {
     return new IdempotencyEvidence(
         site, description, accepted, domain, kind, Optional.empty(), header);
@@ -109,10 +106,8 @@ public record IdempotencyEvidence(
     /** Never accepted: the write only updates, and the lookup at the site has found no row. */
     MISSING_ROW,
     /** Never accepted: the delete at the site runs only after the insert that it makes room for. */
-    @Internal
     QUEUED_DELETE,
     /** Never accepted: a simulated redelivery has got past the condition at the site. */
-    @Internal
     REFUTED_CHECK
   }
 }

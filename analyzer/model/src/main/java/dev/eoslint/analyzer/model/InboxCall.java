@@ -15,7 +15,6 @@ import java.util.Optional;
  * @param obstacle why the call would change the work, or miss a write
  * @param accesses where the code of the project reads or writes the database for the listener
  */
-@Internal
 public record InboxCall(
     InboxClass type,
     String method,

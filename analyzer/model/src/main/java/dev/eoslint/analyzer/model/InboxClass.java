@@ -13,7 +13,6 @@ import java.util.Optional;
  * @param awaitsMigrations whether it can ask Spring Boot to run migrations first, which lazy
  *     initialization would put off
  */
-@Internal
 public record InboxClass(
     String name,
     boolean exists,

@@ -294,7 +294,6 @@ public record KafkaApplication(
   }
 
   /** Returns the producers, consumers and Streams applications. */
-  @Internal
   public List<Client> clients() {
     return Stream.of(producers, consumers, streams.applications())
         .<Client>flatMap(List::stream)

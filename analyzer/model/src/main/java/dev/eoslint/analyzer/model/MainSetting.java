@@ -7,7 +7,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** The settings that three of the four main checks judge. */
-@Internal
 public enum MainSetting {
   AUTO_COMMIT("enable.auto.commit", "autocommit", Set.of("auto-commit-in-transactional-loop")),
   ISOLATION_LEVEL(

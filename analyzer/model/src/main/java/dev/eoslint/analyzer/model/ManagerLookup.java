@@ -11,7 +11,6 @@ import java.util.Optional;
  * @param followed whether it was met in a listener or on the way to a send
  * @param unread what may declare a further manager but was not read, as a noun phrase
  */
-@Internal
 public record ManagerLookup(
     Site site,
     Seeker seeker,

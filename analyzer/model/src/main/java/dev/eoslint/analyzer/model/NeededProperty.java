@@ -7,5 +7,4 @@ package dev.eoslint.analyzer.model;
  * @param site its entry
  * @param reader a file that reads it
  */
-@Internal
 public record NeededProperty(Site site, String reader) {}

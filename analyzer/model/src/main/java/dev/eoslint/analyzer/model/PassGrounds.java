@@ -6,7 +6,6 @@ import java.util.Locale;
  * What shows that the mistake of a main check is absent. A place without grounds is not checked.
  * {@code docs/reference/main-checks.md} lists them all.
  */
-@Internal
 public sealed interface PassGrounds {
 
   /** Returns the name of its constant. */

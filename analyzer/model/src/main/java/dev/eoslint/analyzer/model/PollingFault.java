@@ -19,7 +19,7 @@ public record PollingFault(
     Site other,
     List<CallStep> path,
     Explanation explanation,
-    @Internal boolean afterCommit) {
+    boolean afterCommit) {
 
   /** Creates a fault that is not known to follow the commit of a transaction. */
   public PollingFault(
@@ -73,13 +73,11 @@ public record PollingFault(
      * The comparison at {@code site} waits for a record just before the end offset. The consumer is
      * created at {@code other}.
      */
-    @Internal
     WAITS_FOR_END_OFFSET,
     /**
      * The seek at {@code site} goes to the offset after the last record, even if the last poll had
      * none. The consumer is created at {@code other}.
      */
-    @Internal
     SEEKS_BEFORE_EACH_POLL
   }
 }

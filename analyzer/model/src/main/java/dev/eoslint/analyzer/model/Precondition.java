@@ -5,7 +5,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What the code around a finding must be like for a {@link Cure} to work. */
-@Internal
 public enum Precondition {
   /** A second bean of one name keeps the application from starting. */
   MANAGER_NAME_FREE("no bean is named transactionManager"),

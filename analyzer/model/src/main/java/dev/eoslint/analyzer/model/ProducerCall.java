@@ -26,7 +26,7 @@ public record ProducerCall(
     boolean conditional,
     boolean handling,
     List<CallStep> path,
-    @Internal Map<ProducerState, Proof> proofs) {
+    Map<ProducerState, Proof> proofs) {
 
   /** Copies the lists. */
   public ProducerCall {
@@ -48,13 +48,11 @@ public record ProducerCall(
   }
 
   /** Returns how far it is proven that a run makes the call in {@code state}. */
-  @Internal
   public Proof proofOf(ProducerState state) {
     return proofs.getOrDefault(state, Proof.UNKNOWN_PATH);
   }
 
   /** Returns the best proven state of this form, unless the sources refute all of them. */
-  @Internal
   public <T extends ProducerState> Optional<T> bestProven(Class<T> form) {
     return before(form).stream()
         .filter(state -> proofOf(state) != Proof.REFUTED)

@@ -11,7 +11,6 @@ import java.util.Optional;
  */
 public sealed interface ProducerState {
   /** Returns whether a transactional producer in this state may accept {@code call}. */
-  @Internal
   default boolean allows(ProducerCall.Kind call) {
     if (this instanceof Created) {
       return call == ProducerCall.Kind.INITIALISE;
@@ -126,7 +125,7 @@ public sealed interface ProducerState {
       Site protectedBlock,
       boolean onlyCall,
       Optional<Site> leftOut,
-      @Internal boolean onlyFatal) {
+      boolean onlyFatal) {
 
     /** Creates the way into a handler that may catch more than fatal errors. */
     public Caught(

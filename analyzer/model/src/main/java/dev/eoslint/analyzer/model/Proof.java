@@ -5,7 +5,6 @@ package dev.eoslint.analyzer.model;
  * complete if the producer, its starting state, the path and the threads are known. Each other
  * constant names what is missing.
  */
-@Internal
 public enum Proof {
   /** Some run of the program makes the mistake. */
   COMPLETE,

@@ -12,7 +12,6 @@ import java.util.stream.Stream;
  * default, or a setting that replicas share by its nature: the application's name, its port, its
  * group id or a topic. Any other variable of the deployment may differ.
  */
-@Internal
 public final class Provenance {
   /**
    * The part that Spring Kafka 2 appends to a prefix, but only in the transactions of listeners.

@@ -6,5 +6,4 @@ package dev.eoslint.analyzer.model;
  *
  * @param site where it is created
  */
-@Internal
 public record ReplyContainer(Site site) {}

@@ -12,7 +12,6 @@ import java.util.Map;
  *     entry
  * @param code what the code of a fix can use
  */
-@Internal
 public record RetryContext(
     List<Compensation> compensations,
     List<Site> handlersInLoops,

@@ -18,8 +18,8 @@ public record Review(
     List<Suspect> suspects,
     List<DeadBranch> deadBranches,
     List<UsedGuess> guesses,
-    @Internal Set<FlowTrait> unsearched,
-    @Internal RetryContext retries) {
+    Set<FlowTrait> unsearched,
+    RetryContext retries) {
 
   /** That of a flow without code. */
   public static final Review NONE = new Review(List.of(), List.of());
@@ -34,7 +34,6 @@ public record Review(
   }
 
   /** Creates one whose retries need no special advice. */
-  @Internal
   public Review(
       List<Site> code,
       List<Suspect> suspects,

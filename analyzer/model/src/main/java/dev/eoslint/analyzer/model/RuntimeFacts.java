@@ -19,7 +19,7 @@ public record RuntimeFacts(
     List<Profile> activeProfiles,
     List<ExternalTopic> transactionalTopics,
     List<PeerEntry> peers,
-    @Internal List<Configuration> configuration) {
+    List<Configuration> configuration) {
 
   /** Nothing is stated. */
   public static final RuntimeFacts NONE = new RuntimeFacts(List.of(), List.of(), List.of());
@@ -55,7 +55,6 @@ public record RuntimeFacts(
   }
 
   /** Returns the same facts with other configuration files. */
-  @Internal
   public RuntimeFacts withConfiguration(List<Configuration> others) {
     return new RuntimeFacts(instances, activeProfiles, transactionalTopics, peers, others);
   }
@@ -120,7 +119,6 @@ public record RuntimeFacts(
    * @param location its absolute path if the invocation names it. It may then lie outside the root
    * @param environment the one that it is for; empty for all
    */
-  @Internal
   public record Configuration(
       String folder,
       String file,

@@ -6,5 +6,4 @@ package dev.eoslint.analyzer.model;
  *
  * @param flow the entry of that code
  */
-@Internal
 public record SenderCall(Site flow, Site site) {}

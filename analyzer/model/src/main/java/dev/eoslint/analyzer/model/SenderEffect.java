@@ -7,5 +7,4 @@ package dev.eoslint.analyzer.model;
  * @param transaction the begin of the Kafka transaction
  * @param inDatabaseTransaction whether it commits or rolls back with the database's transaction
  */
-@Internal
 public record SenderEffect(Effect effect, Site transaction, boolean inDatabaseTransaction) {}

@@ -16,7 +16,6 @@ import java.util.stream.Stream;
  *
  * @param application the model of that environment
  */
-@Internal
 public record SettingResolver(KafkaApplication application) {
 
   /** Returns a candidate for each profile that may be active. */

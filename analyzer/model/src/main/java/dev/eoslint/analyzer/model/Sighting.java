@@ -10,7 +10,6 @@ package dev.eoslint.analyzer.model;
  * @param ownState whether the same task of the same execution has set the state
  * @param guarded whether every path here has tested something that may mirror the state
  */
-@Internal
 public record Sighting(
     Proof proof, Proof ofAllPaths, boolean straight, boolean ownState, boolean guarded) {
   /** Of a state that nothing in this execution has set. */

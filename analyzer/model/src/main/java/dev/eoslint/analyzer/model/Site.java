@@ -105,7 +105,6 @@ public record Site(String file, int startLine, int startColumn, int endLine, int
   }
 
   /** Returns the name of the file and the line, such as {@code Billing.java:12}, for a sentence. */
-  @Internal
   public String briefly() {
     return Folders.name(file) + ":" + startLine;
   }

@@ -6,5 +6,4 @@ package dev.eoslint.analyzer.model;
  * @param name its class and its own name
  * @param mayBeSelected whether production is likely to have other settings than the repository
  */
-@Internal
 public record SwitchedOffCall(Site site, String name, boolean mayBeSelected) {}

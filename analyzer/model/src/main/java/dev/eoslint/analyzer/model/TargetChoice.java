@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Set;
 
 /** How the analysis has chosen the target of a call. */
-@Internal
 public sealed interface TargetChoice {
 
   /** The call has no other target, or the code's own branches and settings lead to this one. */

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The names that a topic can have. */
-@Internal
 public final class TopicNames {
 
   private TopicNames() {}

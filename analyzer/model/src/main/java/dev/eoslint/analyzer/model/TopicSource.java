@@ -6,5 +6,4 @@ package dev.eoslint.analyzer.model;
  * @param user the send, or the creation of the consumer
  * @param source the name, with a variable for each getter, field or key that it comes from
  */
-@Internal
 public record TopicSource(Site user, Value source) {}

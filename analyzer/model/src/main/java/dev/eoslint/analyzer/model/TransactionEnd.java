@@ -20,11 +20,10 @@ public record TransactionEnd(
     Optional<ProducerState.Caught> caught,
     boolean owned,
     boolean livesOn,
-    @Internal Proof proof,
-    @Internal boolean calledAgain) {
+    Proof proof,
+    boolean calledAgain) {
 
   /** Creates a transaction end whose method is not known to be called again. */
-  @Internal
   public TransactionEnd(
       Outcome outcome,
       Optional<Site> site,
@@ -46,7 +45,6 @@ public record TransactionEnd(
   }
 
   /** Returns this end with another proof. */
-  @Internal
   public TransactionEnd with(Proof other) {
     return new TransactionEnd(outcome, site, caught, owned, livesOn, other, calledAgain);
   }

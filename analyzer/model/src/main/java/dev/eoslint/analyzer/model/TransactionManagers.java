@@ -9,7 +9,6 @@ import java.util.Optional;
  * @param application the root of its module
  * @param severalDatabases whether it declares more than one of what the store's manager is built on
  */
-@Internal
 public record TransactionManagers(
     String application, List<Bean> beans, Store store, boolean severalDatabases) {
 

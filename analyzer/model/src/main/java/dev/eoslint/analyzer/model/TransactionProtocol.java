@@ -22,7 +22,7 @@ public record TransactionProtocol(
     List<ConcurrentTransaction> concurrentTransactions,
     ProtocolFaults faults,
     List<ShortLivedProducer> shortLivedProducers,
-    @Internal EvidentFacts evident) {
+    EvidentFacts evident) {
 
   /** Creates a protocol to which the syntax adds nothing. */
   public TransactionProtocol(

@@ -21,12 +21,11 @@ public record TransactionalIdentity(
     Site site,
     boolean prefix,
     boolean keepsDefaults,
-    @Internal List<Assumption> assumptions,
-    @Internal boolean unresolved,
-    @Internal Fencing fencing) {
+    List<Assumption> assumptions,
+    boolean unresolved,
+    Fencing fencing) {
 
   /** How the old owner of a partition is fenced after a rebalance. Source: KIP-447. */
-  @Internal
   public enum Fencing {
     /** By the generation of its group, or no listener uses the id. */
     BY_GROUP,
@@ -44,7 +43,6 @@ public record TransactionalIdentity(
    * @param definition its only definition, if the default is taken from a file that is not seen to
    *     be loaded wherever the id is used
    */
-  @Internal
   public record Assumption(String variable, Optional<Site> definition) {}
 
   /** Copies the assumptions. */
@@ -66,14 +64,12 @@ public record TransactionalIdentity(
   }
 
   /** Creates an identity whose placeholders, if it has any, are replaced. */
-  @Internal
   public TransactionalIdentity(
       Value value, Site site, boolean prefix, boolean keepsDefaults, List<Assumption> assumptions) {
     this(value, site, prefix, keepsDefaults, assumptions, false);
   }
 
   /** Creates an identity that no listener depends on for its fencing. */
-  @Internal
   public TransactionalIdentity(
       Value value,
       Site site,
@@ -85,7 +81,6 @@ public record TransactionalIdentity(
   }
 
   /** Returns this identity with the fencing of its listeners. */
-  @Internal
   public TransactionalIdentity with(Fencing ofListeners) {
     return new TransactionalIdentity(
         value, site, prefix, keepsDefaults, assumptions, unresolved, ofListeners);
@@ -97,7 +92,6 @@ public record TransactionalIdentity(
   }
 
   /** Returns whether nothing in the repository overrides the default of {@code variable}. */
-  @Internal
   public boolean keepsDefaultOf(String variable) {
     return assumptions.stream().anyMatch(each -> each.variable().equals(variable));
   }

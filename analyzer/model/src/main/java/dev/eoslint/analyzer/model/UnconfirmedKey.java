@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.model;
 
 /** Words the doubt about a key that its receiver does not name, for verdicts and main checks. */
-@Internal
 public final class UnconfirmedKey {
 
   public static final String STEP =

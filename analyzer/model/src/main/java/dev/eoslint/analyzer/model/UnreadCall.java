@@ -11,7 +11,6 @@ import java.util.Optional;
  * @param transactions the begins of the transactions around it, as far as they are known
  * @param libraryClass the class outside the sources that it is made on
  */
-@Internal
 public record UnreadCall(
     Site site,
     String reason,

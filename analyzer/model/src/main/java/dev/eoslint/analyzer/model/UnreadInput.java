@@ -6,7 +6,6 @@ package dev.eoslint.analyzer.model;
  * @param place the listener, send, call or setting that depends on it
  * @param origin where the project's own code or settings name it
  */
-@Internal
 public record UnreadInput(Site place, Kind kind, String name, Site origin) {
 
   /** What the name stands for. If a place depends on several inputs, the first kind explains it. */

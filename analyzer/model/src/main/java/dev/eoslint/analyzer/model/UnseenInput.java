@@ -7,7 +7,6 @@ package dev.eoslint.analyzer.model;
  * @param merged whether all that is unknown are maps that the code merges into settings of its own,
  *     as in {@code props.putAll(overrides)}
  */
-@Internal
 public record UnseenInput(Site site, boolean merged) {
   /** Returns an input that can do anything to the settings, such as a file or a library. */
   public static UnseenInput at(Site site) {

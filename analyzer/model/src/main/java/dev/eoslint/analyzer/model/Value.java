@@ -115,10 +115,7 @@ public sealed interface Value {
    * @param guessedFrom the variable, if only its name suggests that it differs
    */
   record PerInstance(
-      String evidence,
-      boolean nameOfPod,
-      List<Site> origins,
-      @Internal Optional<String> guessedFrom)
+      String evidence, boolean nameOfPod, List<Site> origins, Optional<String> guessedFrom)
       implements Value {
     public PerInstance {
       origins = List.copyOf(origins);
@@ -139,7 +136,6 @@ public sealed interface Value {
      * ${HOSTNAME:${random.uuid}}</code>, the application does not count on the name of its pod. A
      * variable that no platform sets may well keep its default.
      */
-    @Internal
     public Value withDefault(Value fallback) {
       if (guessedFrom.isPresent()) {
         return new External(guessedFrom.get(), Optional.of(fallback), origins);
@@ -155,7 +151,7 @@ public sealed interface Value {
    * @param origins the places that show it
    * @param coarse whether instances often get the same one, as they do a date
    */
-  record Random(String evidence, List<Site> origins, @Internal boolean coarse) implements Value {
+  record Random(String evidence, List<Site> origins, boolean coarse) implements Value {
     public Random {
       origins = List.copyOf(origins);
     }
@@ -185,7 +181,7 @@ public sealed interface Value {
    * @param origins the places that were looked at
    * @param common what it is, if every instance of the application comes to the same values
    */
-  record Unknown(List<Site> origins, @Internal Optional<CommonPart> common) implements Value {
+  record Unknown(List<Site> origins, Optional<CommonPart> common) implements Value {
     public Unknown {
       origins = List.copyOf(origins);
     }

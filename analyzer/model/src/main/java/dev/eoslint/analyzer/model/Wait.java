@@ -27,7 +27,7 @@ public record Wait(
     boolean forEachRecord,
     boolean conditional,
     List<CallStep> path,
-    @Internal boolean delaysPollForEachRecord)
+    boolean delaysPollForEachRecord)
     implements Action {
 
   /** Copies the path. */

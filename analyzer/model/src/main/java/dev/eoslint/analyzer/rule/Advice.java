@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.rule;
 
 import dev.eoslint.analyzer.model.Cure;
-import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.Precondition;
 import dev.eoslint.analyzer.model.Precondition.Answer;
 import java.util.List;
@@ -11,7 +10,6 @@ import java.util.stream.Collectors;
 /**
  * The fix that a finding gets: its text, which stands on its own, and any code and shared cause.
  */
-@Internal
 public final class Advice {
   private final String text;
   private final Optional<Remedy.Snippet> snippet;

@@ -3,13 +3,11 @@ package dev.eoslint.analyzer.rule;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Effect;
-import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.SideWork;
 import java.util.List;
 import java.util.Optional;
 
 /** Finds the method that says what an effect is for, above the DAO or adapter that makes it. */
-@Internal
 public final class BusinessCalls {
   private BusinessCalls() {}
 

@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.rule;
 
 import dev.eoslint.analyzer.model.ClientConfig;
-import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionalIdentity;
@@ -54,8 +53,8 @@ public sealed interface Change {
       TransactionalIdentity identity,
       boolean byFramework,
       String label,
-      @Internal String service,
-      @Internal String placeholder)
+      String service,
+      String placeholder)
       implements Change {
     /** Appends the host name, in a form that every framework resolves, and a label. */
     public AppendHostName(TransactionalIdentity identity, boolean byFramework, String label) {

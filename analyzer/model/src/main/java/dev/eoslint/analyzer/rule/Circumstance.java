@@ -1,12 +1,9 @@
 package dev.eoslint.analyzer.rule;
 
-import dev.eoslint.analyzer.model.Internal;
-
 /**
  * A fact that can make a finding less severe than its rule. The finding's text states it for
  * people; code asks for this value, so that the text can be reworded.
  */
-@Internal
 public enum Circumstance {
   /** The file, profile or program seems to be for local use or tests. */
   LOCAL_USE,

@@ -2,7 +2,6 @@ package dev.eoslint.analyzer.rule;
 
 import dev.eoslint.analyzer.model.Counterexample;
 import dev.eoslint.analyzer.model.EvidenceClass;
-import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.Site;
 import java.util.Comparator;
 import java.util.List;
@@ -43,8 +42,8 @@ public record Finding(
     List<Finding> parts,
     Optional<EvidenceClass> evidence,
     boolean lowered,
-    @Internal List<Circumstance> circumstances,
-    @Internal Remedy remedy)
+    List<Circumstance> circumstances,
+    Remedy remedy)
     implements Comparable<Finding> {
 
   /** Orders errors, warnings, lowered findings and then the other infos. */
@@ -67,7 +66,6 @@ public record Finding(
   }
 
   /** Creates a finding without a remedy. */
-  @Internal
   public Finding(
       String rule,
       Severity severity,
@@ -209,7 +207,6 @@ public record Finding(
   }
 
   /** Returns this finding with another account of it. */
-  @Internal
   public Finding retold(
       List<RelatedSite> places, String reason, Counterexample run, List<Finding> folded) {
     return new Finding(

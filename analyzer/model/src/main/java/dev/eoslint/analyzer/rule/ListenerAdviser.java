@@ -1,11 +1,9 @@
 package dev.eoslint.analyzer.rule;
 
 import dev.eoslint.analyzer.model.Flow;
-import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.KafkaApplication;
 
 /** A rule whose cure for a whole listener also settles the writes that were not checked. */
-@Internal
 public interface ListenerAdviser {
   /** Returns how to keep a retry from repeating the listener's writes to a relational database. */
   Advice forDatabaseWrites(Flow listener, KafkaApplication application);

@@ -1,7 +1,5 @@
 package dev.eoslint.analyzer.rule;
 
-import dev.eoslint.analyzer.model.Internal;
-
 /**
  * Why a true problem may not be worth a failed build. The run makes a warning with a mitigation an
  * info, unless its pipeline is transactional or carries a promise. An error stays an error. Later
@@ -18,6 +16,5 @@ public enum Mitigation {
   /** The file or profile is for local use or tests. This counts in every pipeline. */
   LOCAL_USE,
   /** Most services live with it. This counts in every pipeline that carries no promise. */
-  @Internal
   NOT_PROMISED
 }

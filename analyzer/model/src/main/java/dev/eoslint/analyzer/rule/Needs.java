@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.rule;
 
 import dev.eoslint.analyzer.model.FlowTrait;
-import dev.eoslint.analyzer.model.Internal;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -14,7 +13,6 @@ import java.lang.annotation.Target;
  * <p>A bare {@code @Needs} says that the rule reads nothing that a search finds. A rule without the
  * annotation needs all flows.
  */
-@Internal
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 public @interface Needs {

@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.rule;
 
-import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.Site;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +14,6 @@ import java.util.function.UnaryOperator;
  * @param marks what a comment at the listener lists in order to accept it
  * @param cure what makes the listener's database writes safe, if that settles this call
  */
-@Internal
 public record OpenPlace(
     Site listener,
     List<String> listeners,

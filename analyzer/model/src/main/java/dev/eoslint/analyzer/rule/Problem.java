@@ -3,7 +3,6 @@ package dev.eoslint.analyzer.rule;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Counterexample;
 import dev.eoslint.analyzer.model.EvidenceClass;
-import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.Proof;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TargetChoice;
@@ -51,10 +50,10 @@ public record Problem(
     Optional<Mitigation> mitigation,
     List<Object> causes,
     Optional<EvidenceClass> evidence,
-    @Internal Optional<Proof> proof,
-    @Internal List<Circumstance> circumstances,
-    @Internal Remedy remedy,
-    @Internal List<TargetChoice> choices) {
+    Optional<Proof> proof,
+    List<Circumstance> circumstances,
+    Remedy remedy,
+    List<TargetChoice> choices) {
 
   /** Copies the lists. */
   public Problem {
@@ -66,7 +65,6 @@ public record Problem(
   }
 
   /** Creates a problem without a remedy. */
-  @Internal
   public Problem(
       Site site,
       String message,
@@ -103,7 +101,6 @@ public record Problem(
   }
 
   /** Creates a problem whose path is not in doubt. */
-  @Internal
   public Problem(
       Site site,
       String message,
@@ -292,7 +289,6 @@ public record Problem(
   }
 
   /** Returns this problem with the choices of call targets on which it rests. */
-  @Internal
   public Problem withChoices(List<TargetChoice> chosen) {
     return with(copy -> copy.choices = chosen);
   }
@@ -351,13 +347,11 @@ public record Problem(
   }
 
   /** Returns this problem with its proof, which decides whether it gets its severity. */
-  @Internal
   public Problem withProof(Proof own) {
     return with(copy -> copy.proof = Optional.of(own));
   }
 
   /** Returns this problem with one more circumstance. */
-  @Internal
   public Problem withCircumstance(Circumstance added) {
     return with(
         copy ->
@@ -365,7 +359,6 @@ public record Problem(
   }
 
   /** Returns this problem with its fix as code. */
-  @Internal
   public Problem withSnippet(Remedy.Snippet code) {
     return with(
         copy -> copy.remedy = new Remedy(Optional.of(code), remedy.cause(), remedy.place()));
@@ -375,14 +368,12 @@ public record Problem(
    * Returns this problem with the cause under which it is printed. Unlike {@link #withCause}, it
    * stays a finding of its own.
    */
-  @Internal
   public Problem printedUnder(Remedy.Cause cause) {
     return with(
         copy -> copy.remedy = new Remedy(remedy.snippet(), Optional.of(cause), remedy.place()));
   }
 
   /** Returns this problem as a part of the review of a listener. */
-  @Internal
   public Problem reviewedAs(OpenPlace place) {
     return with(copy -> copy.remedy = remedy.at(place));
   }

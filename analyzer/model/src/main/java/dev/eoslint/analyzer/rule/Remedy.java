@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.rule;
 
 import dev.eoslint.analyzer.model.InboxClass;
-import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.Site;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -16,7 +15,6 @@ import java.util.stream.Collectors;
  *     people print as one message
  * @param place its part in the review of a listener, which takes the place of the cause there
  */
-@Internal
 public record Remedy(Optional<Snippet> snippet, Optional<Cause> cause, Optional<OpenPlace> place) {
   public static final Remedy NONE = new Remedy(Optional.empty(), Optional.empty());
 

@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.rule;
 
 import dev.eoslint.analyzer.model.EvidenceClass;
-import dev.eoslint.analyzer.model.Internal;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -57,7 +56,6 @@ public @interface RuleInfo {
    * Returns whether its problems are duplicates, so that a loss at the same place tells nothing
    * about them.
    */
-  @Internal
   boolean showsDuplicate() default false;
 
   /**

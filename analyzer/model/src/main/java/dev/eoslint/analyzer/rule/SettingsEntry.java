@@ -4,11 +4,9 @@ import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
-import dev.eoslint.analyzer.model.Internal;
 import java.util.Optional;
 
 /** Words the entry of the settings by which users say that an effect is safe to repeat. */
-@Internal
 public final class SettingsEntry {
   private SettingsEntry() {}
 

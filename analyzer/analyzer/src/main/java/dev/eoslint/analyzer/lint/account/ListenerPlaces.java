@@ -7,7 +7,6 @@ import dev.eoslint.analyzer.model.EntityChange;
 import dev.eoslint.analyzer.model.FailureDomain;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.Grounds;
-import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.ListenerAdviser;
 import dev.eoslint.analyzer.rule.OpenPlace;
@@ -32,7 +31,6 @@ import java.util.stream.Stream;
  * Assigns the calls that were not checked to the transactional listeners that get to them. A team
  * reviews a listener, and not its single writes.
  */
-@Internal
 public final class ListenerPlaces {
   /** A cause of this many listeners is one question about that cause. */
   private static final int MANY_LISTENERS = 3;

@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.lint.account;
 
 import dev.eoslint.analyzer.lint.account.CheckedItem.Outcome;
-import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
 import java.util.ArrayList;
@@ -20,7 +19,6 @@ import java.util.stream.Stream;
  * @param surveyed whether they were listed, so that having none means that no transaction was seen
  * @param items by place and check. One that has failed keeps only its findings that are still open
  */
-@Internal
 public record MainCheckAccount(boolean surveyed, List<CheckedItem> items) {
   /** The rule that reports the items which were not checked, with {@code failOnUnchecked}. */
   public static final String RULE = "not-checked";

@@ -1,11 +1,9 @@
 package dev.eoslint.analyzer.lint.account;
 
-import dev.eoslint.analyzer.model.Internal;
 import java.util.List;
 import java.util.regex.Pattern;
 
 /** Splits the reasons and steps of items. */
-@Internal
 public final class Sentences {
   private static final Pattern BREAK = Pattern.compile("(?<=\\.) (?=\\p{Lu})");
 

@@ -2,7 +2,6 @@ package dev.eoslint.analyzer.lint.account;
 
 import dev.eoslint.analyzer.analysis.ReadApplication;
 import dev.eoslint.analyzer.knowledge.names.Words;
-import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.UnreadInput;
 import dev.eoslint.analyzer.rule.Remedy;
@@ -20,7 +19,6 @@ import java.util.stream.Collectors;
  *
  * @param uses at least one, in the order of their origins
  */
-@Internal
 public record SharedCause(List<UnreadInput> uses) {
 
   /** Copies the uses. */

@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.lint.account;
 
-import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Remedy;
 import java.util.List;
@@ -10,7 +9,6 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** The items at one place that were not checked, which reports show as one. */
-@Internal
 public record UncheckedPlace(List<CheckedItem> items) {
 
   /** Copies the items. */

@@ -2,7 +2,6 @@ package dev.eoslint.analyzer.model.guarantee;
 
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.Grounds;
-import dev.eoslint.analyzer.model.Internal;
 import dev.eoslint.analyzer.model.Site;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +39,7 @@ public record PipelineVerdict(
     List<Promise> promises,
     List<Site> extent,
     Optional<String> peer,
-    @Internal boolean transactional) {
+    boolean transactional) {
 
   /** Copies the lists. */
   public PipelineVerdict {

@@ -2,7 +2,6 @@ package dev.eoslint.analyzer.dialect.effect.catalogue;
 
 import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.EffectKind;
-import dev.eoslint.analyzer.model.Internal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -73,12 +72,10 @@ public record DeclaredClient(
   }
 
   /** A simple name stands for each type of that name. */
-  @Internal
   public boolean describes(String qualifiedName) {
     return qualifiedName.equals(type) || Words.afterLastDot(qualifiedName).equals(type);
   }
 
-  @Internal
   public boolean isRepeatable(String method) {
     return repeats.contains(method) || reads.contains(method) || remembers.contains(method);
   }
