@@ -273,11 +273,12 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
   /** Returns the columns by which an update may mark its record. An amount leaves no such trace. */
   private Set<String> marks(Invocation invocation) {
     Optional<String> writtenBack = writtenBack(invocation);
+    Set<String> amounts = shape.addedColumns();
     return shape.updatedColumns().stream()
         .filter(
             column ->
                 IdempotencyNames.isBookkeeping(column)
-                    || !(shape.addsTo(column)
+                    || !(amounts.contains(column)
                         || writtenBack.filter(column::equalsIgnoreCase).isPresent()))
         .collect(Collectors.toSet());
   }

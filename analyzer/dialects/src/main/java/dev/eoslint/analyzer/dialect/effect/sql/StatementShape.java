@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** The outline of an SQL statement, read from its tokens in any dialect. */
 public final class StatementShape {
@@ -93,13 +94,15 @@ public final class StatementShape {
     return columns;
   }
 
-  /** Returns whether it sets {@code column} to its old value plus or minus something. */
-  public boolean addsTo(String column) {
-    return Stream.of("+", "-")
-        .anyMatch(
-            sign ->
-                Collections.indexOfSubList(unqualified(head()), List.of(column, "=", column, sign))
-                    >= 0);
+  /** Returns the columns that it sets to their old value plus or minus something. */
+  public Set<String> addedColumns() {
+    List<String> head = unqualified(head());
+    return IntStream.range(3, head.size())
+        .filter(sign -> head.get(sign).equals("+") || head.get(sign).equals("-"))
+        .filter(sign -> head.get(sign - 2).equals("="))
+        .filter(sign -> head.get(sign - 3).equals(head.get(sign - 1)))
+        .mapToObj(sign -> head.get(sign - 1))
+        .collect(Collectors.toSet());
   }
 
   private static List<String> unqualified(List<String> names) {
