@@ -139,14 +139,9 @@ final class DeadBranchesTest {
   }
 
   @Test
-  void isAnAssumptionThatLeavesAMapOfAnOlderFormatCurrent() throws IOException {
-    listenWith("");
-    project.write(
-        "eoslint-map.md",
-        project.run("map", "--format", "markdown").out().replace("format 6", "format 2"));
+  void isAnAssumptionInTheMap() throws IOException {
     listenWith("if (ON) billing.charge();");
 
-    assertThat(project.run("map", "--check").exitCode()).isZero();
     assertThat(project.run("map", "--format", "markdown").out())
         .containsSubsequence("## Assumptions", "never runs");
   }

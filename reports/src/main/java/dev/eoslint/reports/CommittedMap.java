@@ -49,15 +49,13 @@ public final class CommittedMap {
     if (!version.find()) {
       return Optional.of("was not written by 'eoslint map'.");
     }
-    int format = Integer.parseInt(version.group(1));
-    if (format < MapMarkdownReport.FIRST_FORMAT || format > MapMarkdownReport.FORMAT_VERSION) {
+    if (Integer.parseInt(version.group(1)) != MapMarkdownReport.FORMAT_VERSION) {
       return Optional.of(
           "has format %s, and this release of eoslint writes format %s."
               .formatted(version.group(1), MapMarkdownReport.FORMAT_VERSION));
     }
-    // In the format of the file, so that an upgrade alone does not make it stale.
     ByteArrayOutputStream current = new ByteArrayOutputStream();
-    new MapMarkdownReport(format).write(result, current);
+    new MapMarkdownReport().write(result, current);
     List<String> was = lines(committed);
     List<String> is = lines(current.toString(StandardCharsets.UTF_8));
     for (int index = 0; index < Math.max(was.size(), is.size()); index++) {

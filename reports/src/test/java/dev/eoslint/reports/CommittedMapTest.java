@@ -34,14 +34,6 @@ final class CommittedMapTest {
   }
 
   @Test
-  void comparesAMapOfTheFirstFormatWithoutAdvisoryGaps() throws IOException {
-    String first = Written.resource("shop-map-format-1.md");
-
-    assertThat(stalenessOf(first.getBytes(UTF_8))).isEmpty();
-    assertThat(whyStale(first.replace("Legacy.kt", "Older.kt"))).contains("is stale");
-  }
-
-  @Test
   void showsTheFirstDifference() throws IOException {
     assertThat(whyStale(MAP.replace("1 unknown", "1 none")))
         .containsSubsequence(
@@ -53,6 +45,8 @@ final class CommittedMapTest {
   void namesAnotherFormatAndAForeignFile() throws IOException {
     assertThat(whyStale(MAP.replace("format 6", "format 7")))
         .endsWith("has format 7, and this release of eoslint writes format 6.");
+    assertThat(whyStale(MAP.replace("format 6", "format 5")))
+        .endsWith("has format 5, and this release of eoslint writes format 6.");
     assertThat(whyStale("")).endsWith("was not written by 'eoslint map'.");
   }
 }

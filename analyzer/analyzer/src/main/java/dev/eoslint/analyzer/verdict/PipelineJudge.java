@@ -152,12 +152,7 @@ final class PipelineJudge {
     List<Grounds.Assumption> dead =
         pipeline.flows().stream()
             .flatMap(flow -> flow.review().deadBranches().stream())
-            .map(
-                branch ->
-                    new Grounds.Assumption(
-                        branch.condition(),
-                        mask.apply(branch.text()),
-                        Grounds.Assumption.Kind.DEAD_BRANCH))
+            .map(branch -> new Grounds.Assumption(branch.condition(), mask.apply(branch.text())))
             .toList();
     return Verdict.of(verdict.grounds().and(new Grounds(List.of(), List.of(), dead, List.of())));
   }

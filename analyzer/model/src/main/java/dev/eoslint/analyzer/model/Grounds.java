@@ -46,22 +46,7 @@ public record Grounds(
   }
 
   /** What a verdict takes for granted, in one sentence. */
-  public record Assumption(Site site, String text, Kind kind) {
-
-    /** Creates a general assumption. */
-    public Assumption(Site site, String text) {
-      this(site, text, Kind.GENERAL);
-    }
-
-    /** What it is about. Later releases may add more. */
-    public enum Kind {
-      GENERAL,
-      /** A {@link DeadBranch} never runs. */
-      DEAD_BRANCH,
-      /** A default of the listener's container never comes into play. */
-      CONTAINER_DEFAULT
-    }
-  }
+  public record Assumption(Site site, String text) {}
 
   /**
    * Something that the sources do not decide.
@@ -185,12 +170,7 @@ public record Grounds(
 
   /** Returns grounds that hold one assumption. */
   public static Grounds assumed(Site site, String text) {
-    return assumed(new Assumption(site, text));
-  }
-
-  /** Returns grounds that hold an assumption of any kind. */
-  public static Grounds assumed(Assumption assumption) {
-    return new Grounds(List.of(), List.of(), List.of(assumption), List.of());
+    return new Grounds(List.of(), List.of(), List.of(new Assumption(site, text)), List.of());
   }
 
   /** Returns grounds that hold one gap. */
@@ -281,9 +261,7 @@ public record Grounds(
                     new Weakness(
                         it.harm, it.site, text.apply(it.text), it.counterexample.mapTexts(text)))
             .toList(),
-        assumptions.stream()
-            .map(it -> new Assumption(it.site, text.apply(it.text), it.kind))
-            .toList(),
+        assumptions.stream().map(it -> new Assumption(it.site, text.apply(it.text))).toList(),
         gaps.stream()
             .map(
                 it ->

@@ -131,15 +131,7 @@ final class TransactionalDefaults {
                 each.container().complete(),
                 explanation(each)));
         assumption(each.behavior())
-            .ifPresent(
-                text ->
-                    each.flow()
-                        .note(
-                            Grounds.assumed(
-                                new Grounds.Assumption(
-                                    each.site(),
-                                    text,
-                                    Grounds.Assumption.Kind.CONTAINER_DEFAULT))));
+            .ifPresent(text -> each.flow().note(Grounds.assumed(each.site(), text)));
       }
     }
   }
