@@ -428,6 +428,20 @@
   <build>
     <pluginManagement>
       <plugins>
+        <!-- A module compiles the test helpers of lower modules itself. A jar of tests would be missing with -Dmaven.test.skip. -->
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>build-helper-maven-plugin</artifactId>
+          <version>3.6.1</version>
+          <executions>
+            <execution>
+              <id>test-fixtures</id>
+              <goals>
+                <goal>add-test-source</goal>
+              </goals>
+            </execution>
+          </executions>
+        </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>

@@ -36,24 +36,6 @@
   </dependencies>
 
   <build>
-    <pluginManagement>
-      <plugins>
-        <!-- A layer compiles the test helpers of lower layers itself. A jar of tests would be missing with -Dmaven.test.skip. -->
-        <plugin>
-          <groupId>org.codehaus.mojo</groupId>
-          <artifactId>build-helper-maven-plugin</artifactId>
-          <version>3.6.1</version>
-          <executions>
-            <execution>
-              <id>test-fixtures</id>
-              <goals>
-                <goal>add-test-source</goal>
-              </goals>
-            </execution>
-          </executions>
-        </plugin>
-      </plugins>
-    </pluginManagement>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -67,6 +67,7 @@
         <configuration>
           <sources>
             <source>../inputs/src/testFixtures/java</source>
+            <source>src/testFixtures/java</source>
           </sources>
         </configuration>
       </plugin>

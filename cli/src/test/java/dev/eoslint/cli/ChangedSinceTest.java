@@ -13,6 +13,7 @@ import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.Linter;
+import dev.eoslint.analyzer.source.CompiledClasses;
 import dev.eoslint.analyzer.source.ResolvedModule;
 import dev.eoslint.rules.BuiltInRules;
 import java.nio.file.Files;
@@ -183,7 +184,10 @@ final class ChangedSinceTest {
             List.of(),
             orders.resolve("target"),
             Map.of("org.apache.kafka:kafka-clients", "2.8.2"),
-            Map.of());
+            Map.of(),
+            List.of(),
+            List.of(),
+            CompiledClasses.UNKNOWN);
     LintRequest request =
         new LintRequest(project.root(), List.of(orders), LintSettings.defaults(), List.of(module));
 

@@ -1,9 +1,9 @@
 package dev.eoslint.cli;
 
+import dev.eoslint.analyzer.lint.TestResults;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Confidence;
-import dev.eoslint.analyzer.rule.PageText;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleDescription;
@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 final class SampleRule implements Rule {
 
   static final RuleDescription DESCRIPTION =
-      new RuleDescription(
+      TestResults.rule(
           "sample-rule",
           "Sample",
           "0.1.0",
@@ -31,7 +31,7 @@ final class SampleRule implements Rule {
           Confidence.HIGH,
           "all",
           List.of("samples"),
-          new PageText.Given("# sample-rule\n\nSomething is wrong with a sample.\n"));
+          TestResults.page("# sample-rule\n\nSomething is wrong with a sample.\n"));
 
   private final Supplier<List<Problem>> problems;
 

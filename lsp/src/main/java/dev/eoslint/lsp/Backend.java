@@ -12,10 +12,4 @@ import java.util.Optional;
  * @param checkpoint runs wherever an analysis can be cancelled, so that a test can hold it there
  */
 record Backend(
-    Linter linter, ResultCache cache, Optional<Path> mavenRepository, Runnable checkpoint) {
-
-  /** Creates a backend that reads no local Maven repository. */
-  Backend(Linter linter, ResultCache cache, Runnable checkpoint) {
-    this(linter, cache, Optional.empty(), checkpoint);
-  }
-}
+    Linter linter, ResultCache cache, Optional<Path> mavenRepository, Runnable checkpoint) {}

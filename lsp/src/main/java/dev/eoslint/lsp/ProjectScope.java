@@ -28,10 +28,6 @@ record ProjectScope(Path root, Path home, List<Path> inputs) {
       List.of(
           "pom.xml", "build.gradle", "build.gradle.kts", "settings.gradle", "settings.gradle.kts");
 
-  ProjectScope(Path root, List<Path> inputs) {
-    this(root, root, inputs);
-  }
-
   /**
    * Covers each workspace folder as {@code eoslint check} would there, and each open file outside
    * them alone. Without any folder, an open file brings its whole project.

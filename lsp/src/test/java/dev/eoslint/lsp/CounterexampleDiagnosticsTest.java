@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSettings;
-import dev.eoslint.analyzer.lint.LintSummary;
+import dev.eoslint.analyzer.lint.TestResults;
 import dev.eoslint.analyzer.model.Counterexample;
 import dev.eoslint.analyzer.model.Counterexample.Kind;
 import dev.eoslint.analyzer.model.Counterexample.Step;
@@ -39,7 +39,7 @@ final class CounterexampleDiagnosticsTest {
 
   private Diagnostic diagnosticWith(Step... steps) {
     Finding finding =
-        new Finding(
+        TestResults.finding(
             "a-rule",
             Severity.WARNING,
             Confidence.HIGH,
@@ -52,15 +52,15 @@ final class CounterexampleDiagnosticsTest {
             new Counterexample(List.of(steps)));
     TriggerWords words = TriggerWords.of(List.of("send"), List.of("orders"));
     LintResult result =
-        new LintResult(
+        TestResults.result(
             root,
             List.of(finding),
             List.of(),
             List.of(),
             List.of(),
-            new LintSummary(0, 0, 0, true),
+            TestResults.summary(0, 0, 0, true),
             SourceTree.read(new SourceRequest(root, List.of(root), List.of(), words, true)));
-    ProjectScope scope = new ProjectScope(root, List.of(root));
+    ProjectScope scope = new ProjectScope(root, root, List.of(root));
     Analysis analysis =
         new Analysis(scope, Pass.Full.PASS, LintSettings.defaults(), result, Map.of(), List.of());
     return new Diagnostics(analysis, new Documents()).of(finding);

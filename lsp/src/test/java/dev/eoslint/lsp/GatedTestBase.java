@@ -8,6 +8,7 @@ import dev.eoslint.reports.cache.ResultCache;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.eclipse.lsp4j.Diagnostic;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,7 +29,8 @@ abstract class GatedTestBase {
   final void start(ResultCache cache, Runnable checkpoint) throws IOException {
     editor =
         new TestEditor(
-            new Backend(gate.amongBuiltInRules(), cache, checkpoint), TestEditor.params(folder));
+            new Backend(gate.amongBuiltInRules(), cache, Optional.empty(), checkpoint),
+            TestEditor.params(folder));
   }
 
   /** Returns the client once the full pass is held, with all that was published before. */

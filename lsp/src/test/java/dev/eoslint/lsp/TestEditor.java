@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -72,7 +73,7 @@ final class TestEditor implements AutoCloseable {
   private final Endpoint remote;
 
   TestEditor(Linter linter, InitializeParams params) throws IOException {
-    this(new Backend(linter, ResultCache.OFF, () -> {}), params);
+    this(new Backend(linter, ResultCache.OFF, Optional.empty(), () -> {}), params);
   }
 
   TestEditor(Backend backend, InitializeParams params) throws IOException {

@@ -48,63 +48,6 @@ record AnalysisOptions(
     configuration = List.copyOf(configuration);
   }
 
-  /**
-   * Creates options that leave {@code failOnUnchecked} and {@code failOnStaleBaseline} to the
-   * settings file.
-   */
-  AnalysisOptions(
-      Optional<String> config,
-      List<String> excludes,
-      Optional<Boolean> includeTests,
-      Optional<Confidence> minimumConfidence,
-      Optional<KafkaVersion> kafkaVersion,
-      Optional<Boolean> readLibraries,
-      Optional<Boolean> strict,
-      RuleSelection rules,
-      Comparison comparison,
-      Optional<Severity> minimumSeverity,
-      List<String> configuration) {
-    this(
-        config,
-        excludes,
-        includeTests,
-        minimumConfidence,
-        kafkaVersion,
-        readLibraries,
-        strict,
-        rules,
-        comparison,
-        minimumSeverity,
-        configuration,
-        Optional.empty(),
-        Optional.empty());
-  }
-
-  /** Creates the options of a goal that has no minimum of severity and no production settings. */
-  AnalysisOptions(
-      Optional<String> config,
-      List<String> excludes,
-      Optional<Boolean> includeTests,
-      Optional<Confidence> minimumConfidence,
-      Optional<KafkaVersion> kafkaVersion,
-      Optional<Boolean> readLibraries,
-      Optional<Boolean> strict,
-      RuleSelection rules,
-      Comparison comparison) {
-    this(
-        config,
-        excludes,
-        includeTests,
-        minimumConfidence,
-        kafkaVersion,
-        readLibraries,
-        strict,
-        rules,
-        comparison,
-        Optional.empty(),
-        List.of());
-  }
-
   /** Returns these options with those that only {@code start} and {@code check} have. */
   AnalysisOptions forGate(Optional<Severity> severity, Optional<Boolean> failOnStale) {
     return new AnalysisOptions(

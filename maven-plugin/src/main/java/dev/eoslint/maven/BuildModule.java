@@ -13,10 +13,6 @@ import java.nio.file.Path;
  */
 record BuildModule(String id, Path folder, Role role, Kind kind, boolean awaitsKotlin) {
 
-  BuildModule(String id, Path folder, Role role) {
-    this(id, folder, role, Kind.REQUESTED, /* awaitsKotlin= */ false);
-  }
-
   /** What a module is to the build. */
   enum Kind {
     /** It is built for its own sake. */

@@ -21,10 +21,6 @@ record Reactor(List<BuildModule> modules, List<ResolvedModule> resolved, List<Pa
       Comparator.comparingInt((BuildModule module) -> -module.folder().getNameCount())
           .thenComparing(BuildModule::role);
 
-  Reactor(List<BuildModule> modules) {
-    this(modules, List.of(), List.of());
-  }
-
   Reactor {
     modules = List.copyOf(modules);
     resolved = List.copyOf(resolved);

@@ -27,7 +27,7 @@ final class AnalysisOptionsTest {
   @Test
   void sayingNothingKeepsTheSettingsOfTheFile() {
     assertThat(
-            new AnalysisOptions(
+            TestBuilds.options(
                     Optional.empty(),
                     List.of(),
                     Optional.empty(),
@@ -44,7 +44,7 @@ final class AnalysisOptionsTest {
   @Test
   void buildWinsOverTheFileAndExcludesAddUp() {
     LintSettings settings =
-        new AnalysisOptions(
+        TestBuilds.options(
                 Optional.empty(),
                 List.of("demo/**"),
                 Optional.of(false),

@@ -183,7 +183,8 @@ final class AnalysisProcessTest {
 
   private CheckJob job(String module, Comparison comparison) throws MojoExecutionException {
     AnalysisOptions options = Results.options(comparison);
-    Reactor reactor = new Reactor(List.of(new BuildModule(module, root, BuildModule.Role.REPORTS)));
+    Reactor reactor =
+        TestBuilds.reactor(List.of(TestBuilds.module(module, root, BuildModule.Role.REPORTS)));
     return new CheckInputs(reactor, root, options, "3.9.9")
         .complete(BuildLibraries.NONE, ResultCache.OFF);
   }

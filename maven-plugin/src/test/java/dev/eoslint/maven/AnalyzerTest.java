@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.RuleSelection;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.analyzer.source.CompiledClasses;
 import dev.eoslint.analyzer.source.Progress;
 import dev.eoslint.analyzer.source.ResolvedModule;
 import dev.eoslint.maven.BuildModule.Role;
@@ -82,7 +83,7 @@ final class AnalyzerTest {
     Analyzer analyzer =
         new Analyzer(
             new Reactor(
-                List.of(new BuildModule("pricing", module, Role.REPORTS)),
+                List.of(TestBuilds.module("pricing", module, Role.REPORTS)),
                 List.of(
                     new ResolvedModule(
                         module,
@@ -90,7 +91,10 @@ final class AnalyzerTest {
                         List.of(),
                         module.resolve("target"),
                         Map.of(),
-                        Map.of())),
+                        Map.of(),
+                        List.of(),
+                        List.of(),
+                        CompiledClasses.UNKNOWN)),
                 List.of()),
             module,
             new BuildLibraries(
@@ -182,12 +186,12 @@ final class AnalyzerTest {
     Path module = root.resolve("pricing");
     Reactor reactor =
         new Reactor(
-            List.of(new BuildModule("pricing", module, Role.REPORTS)), List.of(), List.of(root));
+            List.of(TestBuilds.module("pricing", module, Role.REPORTS)), List.of(), List.of(root));
 
     BuildAnalysis analysis =
         new Analyzer(reactor, module)
             .analyze(
-                new AnalysisOptions(
+                TestBuilds.options(
                     Optional.empty(),
                     List.of(),
                     Optional.empty(),
@@ -219,7 +223,9 @@ final class AnalyzerTest {
             RuleSelection.NONE,
             Comparison.BASELINE,
             Optional.empty(),
-            List.of("../prod.env"));
+            List.of("../prod.env"),
+            Optional.empty(),
+            Optional.empty());
     assertThatExceptionOfType(MojoExecutionException.class)
         .isThrownBy(() -> analyzer("pricing").analyze(options, Progress.NONE))
         .withMessageContaining("no file '../prod.env'");
@@ -300,11 +306,12 @@ final class AnalyzerTest {
   private Analyzer analyzer(String module) {
     Path location = root.resolve(module);
     return new Analyzer(
-        new Reactor(List.of(new BuildModule("pricing", location, Role.REPORTS))), location);
+        TestBuilds.reactor(List.of(TestBuilds.module("pricing", location, Role.REPORTS))),
+        location);
   }
 
   private static AnalysisOptions options(Optional<String> config, RuleSelection rules) {
-    return new AnalysisOptions(
+    return TestBuilds.options(
         config,
         List.of(),
         Optional.empty(),

@@ -37,11 +37,11 @@ final class BuildAnalysisTest {
   @BeforeEach
   void analyze() {
     Reactor reactor =
-        new Reactor(
+        TestBuilds.reactor(
             List.of(
-                new BuildModule("orders", root.resolve("orders"), Role.REPORTS),
-                new BuildModule("billing", root.resolve("billing"), Role.REPORTS),
-                new BuildModule("unbuilt", root.resolve("unbuilt"), Role.KEEPS_SILENT)));
+                TestBuilds.module("orders", root.resolve("orders"), Role.REPORTS),
+                TestBuilds.module("billing", root.resolve("billing"), Role.REPORTS),
+                TestBuilds.module("unbuilt", root.resolve("unbuilt"), Role.KEEPS_SILENT)));
     LintResult result =
         result(
             root,
@@ -125,7 +125,7 @@ final class BuildAnalysisTest {
   void findingThatOnlyALaterAnalysisMakesStopsTheBuild() throws Exception {
     Gate gate = new Gate();
     BuildCheck beforeKotlin =
-        Results.check(result(root, List.of(), List.of()), new Reactor(List.of()));
+        Results.check(result(root, List.of(), List.of()), TestBuilds.reactor(List.of()));
     gate.pass(
         new SharedAnalyses.Shared(beforeKotlin, true), verdictOf("orders", FailingLevel.WARNING));
 
@@ -145,10 +145,10 @@ final class BuildAnalysisTest {
         Results.check(
             result(root, List.of(finding("billing/B.java", Severity.ERROR)), List.of())
                 .withKnown(new KnownFindings(List.of(), List.of(), stale, List.of(), true), stale),
-            new Reactor(
+            TestBuilds.reactor(
                 List.of(
-                    new BuildModule("parent", root, Role.REPORTS),
-                    new BuildModule("billing", root.resolve("billing"), Role.REPORTS))));
+                    TestBuilds.module("parent", root, Role.REPORTS),
+                    TestBuilds.module("billing", root.resolve("billing"), Role.REPORTS))));
 
     assertThatExceptionOfType(MojoFailureException.class)
         .isThrownBy(

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.check.Comparison;
 import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.RuleSelection;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.analyzer.source.CompiledClasses;
 import dev.eoslint.analyzer.source.ResolvedModule;
 import dev.eoslint.reports.ReportFormat;
 import dev.eoslint.reports.ReportOptions;
@@ -52,11 +53,14 @@ final class CheckInputsTest {
             List.of(),
             root.resolve("target"),
             Map.of(),
-            Map.of("org.apache.kafka:kafka-clients", clients));
+            Map.of("org.apache.kafka:kafka-clients", clients),
+            List.of(),
+            List.of(),
+            CompiledClasses.UNKNOWN);
     Reactor reactor =
-        new Reactor(List.of(new BuildModule("shop", root, role)), List.of(module), List.of());
+        new Reactor(List.of(TestBuilds.module("shop", root, role)), List.of(module), List.of());
     AnalysisOptions options =
-        new AnalysisOptions(
+        TestBuilds.options(
                 Optional.empty(),
                 List.of(),
                 Optional.empty(),

@@ -2,6 +2,7 @@ package dev.eoslint.maven;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.eoslint.analyzer.source.CompiledClasses;
 import dev.eoslint.analyzer.source.ResolvedModule;
 import dev.eoslint.reports.cache.ResultCache;
 import java.nio.file.Files;
@@ -35,7 +36,9 @@ final class DownloadMarkTest {
                     repository.resolve("target"),
                     Map.of(),
                     Map.of(),
-                    List.of(jar))));
+                    List.of(jar),
+                    List.of(),
+                    CompiledClasses.UNKNOWN)));
     return mark("dependencies").isSet();
   }
 

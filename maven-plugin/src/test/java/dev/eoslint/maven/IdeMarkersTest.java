@@ -159,7 +159,7 @@ final class IdeMarkersTest {
   private void build(String module) throws IOException, MojoExecutionException {
     Path folder = root.resolve(module);
     Reactor reactor =
-        new Reactor(List.of(new BuildModule(module, folder.toRealPath(), Role.REPORTS)));
+        TestBuilds.reactor(List.of(TestBuilds.module(module, folder.toRealPath(), Role.REPORTS)));
     new IdeMarkers(ide, folder, "default")
         .update(
             () -> {

@@ -26,7 +26,7 @@ final class MessageLinesTest {
   void valuesArriveEqual() throws IOException {
     List<Object> values =
         List.of(
-            new BuildModule("größe", Path.of("a b").toAbsolutePath(), BuildModule.Role.REPORTS),
+            TestBuilds.module("größe", Path.of("a b").toAbsolutePath(), BuildModule.Role.REPORTS),
             Map.of("version", Optional.of(KafkaVersion.of(3, 9)), "none", Optional.empty()),
             true,
             "long".repeat(20_000));

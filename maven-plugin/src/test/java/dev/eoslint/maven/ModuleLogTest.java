@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.lint.TestResults;
 import dev.eoslint.analyzer.model.Counterexample;
 import dev.eoslint.analyzer.model.Counterexample.Kind;
 import dev.eoslint.analyzer.model.Counterexample.Step;
@@ -97,7 +98,7 @@ final class ModuleLogTest {
   @Test
   void failingModuleGivesEachInfoOneLineUnlessAllAreAskedFor() {
     Finding info =
-        new Finding(
+        TestResults.finding(
             "an-info",
             Severity.INFO,
             Confidence.LOW,
@@ -195,7 +196,7 @@ final class ModuleLogTest {
   @Test
   void stepsFollowTheirFindingAtItsLevel() {
     Finding finding =
-        new Finding(
+        TestResults.finding(
             "a-rule",
             Severity.WARNING,
             Confidence.HIGH,

@@ -16,7 +16,7 @@ final class ReactorTest {
 
   @Test
   void innermostModuleReports() {
-    Reactor reactor = new Reactor(List.of(PARENT, ORDERS));
+    Reactor reactor = TestBuilds.reactor(List.of(PARENT, ORDERS));
 
     assertThat(reactor.reporterOf(ROOT.resolve("orders/src/main/java/Relay.java")))
         .contains(ORDERS);
@@ -25,7 +25,7 @@ final class ReactorTest {
 
   @Test
   void folderNamesAreComparedAsAWhole() {
-    Reactor reactor = new Reactor(List.of(PARENT, ORDERS));
+    Reactor reactor = TestBuilds.reactor(List.of(PARENT, ORDERS));
 
     assertThat(reactor.reporterOf(ROOT.resolve("orders-archive/Relay.java"))).contains(PARENT);
   }
@@ -34,7 +34,7 @@ final class ReactorTest {
   void firstReporterSpeaksForModulesThatDoNotKnowTheGoal() {
     BuildModule library = module("library", "library", Role.LEAVES_TO_OTHERS);
     BuildModule billing = module("billing", "billing", Role.REPORTS);
-    Reactor reactor = new Reactor(List.of(library, ORDERS, billing));
+    Reactor reactor = TestBuilds.reactor(List.of(library, ORDERS, billing));
 
     assertThat(reactor.reporterOf(ROOT.resolve("library/Relay.java"))).contains(ORDERS);
     assertThat(reactor.firstReporter()).contains(ORDERS);
@@ -43,14 +43,14 @@ final class ReactorTest {
   @Test
   void nobodySpeaksForASilentModule() {
     BuildModule skipped = module("skipped", "skipped", Role.KEEPS_SILENT);
-    Reactor reactor = new Reactor(List.of(PARENT, skipped));
+    Reactor reactor = TestBuilds.reactor(List.of(PARENT, skipped));
 
     assertThat(reactor.reporterOf(ROOT.resolve("skipped/Relay.java"))).isEmpty();
   }
 
   @Test
   void filesOutsideOfAllModulesAreNotReported() {
-    Reactor reactor = new Reactor(List.of(PARENT, ORDERS));
+    Reactor reactor = TestBuilds.reactor(List.of(PARENT, ORDERS));
 
     assertThat(reactor.reporterOf(ROOT.resolveSibling("bank").resolve("Relay.java"))).isEmpty();
   }
@@ -59,13 +59,15 @@ final class ReactorTest {
   void ofTwoModulesInOneFolderTheOneThatReportsSpeaks() {
     BuildModule other = module("other-pom", "orders", Role.KEEPS_SILENT);
 
-    assertThat(new Reactor(List.of(other, ORDERS)).reporterOf(ROOT.resolve("orders/Relay.java")))
+    assertThat(
+            TestBuilds.reactor(List.of(other, ORDERS))
+                .reporterOf(ROOT.resolve("orders/Relay.java")))
         .contains(ORDERS);
   }
 
   @Test
   void applicationFailsOnAManifestWhereverItLies() {
-    Reactor reactor = new Reactor(List.of(ofKind("", BuildModule.Kind.AGGREGATOR), ORDERS));
+    Reactor reactor = TestBuilds.reactor(List.of(ofKind("", BuildModule.Kind.AGGREGATOR), ORDERS));
 
     assertThat(harmingOrders(reactor, "deploy/orders.yml")).containsExactly(ORDERS);
     assertThat(harmingOrders(reactor, "../deploy/orders.yml")).containsExactly(ORDERS);
@@ -75,7 +77,7 @@ final class ReactorTest {
   void libraryFailsBeforeTheApplicationThatItHarms() {
     BuildModule library = ofKind("library", BuildModule.Kind.PREREQUISITE);
 
-    assertThat(harmingOrders(new Reactor(List.of(library, ORDERS)), "library/Client.java"))
+    assertThat(harmingOrders(TestBuilds.reactor(List.of(library, ORDERS)), "library/Client.java"))
         .containsExactly(library, ORDERS);
   }
 
@@ -83,7 +85,9 @@ final class ReactorTest {
   void libraryWithoutTheGoalLeavesItsFindingToTheHarmedApplication() {
     BuildModule library = module("library", "library", Role.LEAVES_TO_OTHERS);
 
-    assertThat(harmingOrders(new Reactor(List.of(PARENT, library, ORDERS)), "library/Client.java"))
+    assertThat(
+            harmingOrders(
+                TestBuilds.reactor(List.of(PARENT, library, ORDERS)), "library/Client.java"))
         .containsExactly(ORDERS);
   }
 
@@ -93,16 +97,17 @@ final class ReactorTest {
     BuildModule requested = ofKind("library", BuildModule.Kind.REQUESTED);
     BuildModule needed = ofKind("library", BuildModule.Kind.PREREQUISITE);
 
-    assertThat(harmingOrders(new Reactor(List.of(requested, unbuilt)), "library/Client.java"))
+    assertThat(
+            harmingOrders(TestBuilds.reactor(List.of(requested, unbuilt)), "library/Client.java"))
         .containsExactly(requested);
-    assertThat(harmingOrders(new Reactor(List.of(needed, unbuilt)), "library/Client.java"))
+    assertThat(harmingOrders(TestBuilds.reactor(List.of(needed, unbuilt)), "library/Client.java"))
         .isEmpty();
   }
 
   @Test
   void unharmedApplicationDoesNotFailForALibraryWithoutTheGoal() {
     Reactor reactor =
-        new Reactor(
+        TestBuilds.reactor(
             List.of(
                 module("library", "library", Role.LEAVES_TO_OTHERS),
                 module("billing", "billing", Role.REPORTS),
@@ -115,7 +120,8 @@ final class ReactorTest {
   void libraryDoesNotFailForKotlinThatIsNotCompiledYet() {
     BuildModule kotlin =
         new BuildModule("orders", ORDERS.folder(), Role.REPORTS, BuildModule.Kind.REQUESTED, true);
-    Reactor reactor = new Reactor(List.of(ofKind("library", BuildModule.Kind.REQUESTED), kotlin));
+    Reactor reactor =
+        TestBuilds.reactor(List.of(ofKind("library", BuildModule.Kind.REQUESTED), kotlin));
 
     assertThat(harmingOrders(reactor, "library/Client.java")).containsExactly(kotlin);
   }
@@ -129,6 +135,6 @@ final class ReactorTest {
   }
 
   private static BuildModule module(String id, String folder, Role role) {
-    return new BuildModule(id, ROOT.resolve(folder).normalize(), role);
+    return TestBuilds.module(id, ROOT.resolve(folder).normalize(), role);
   }
 }

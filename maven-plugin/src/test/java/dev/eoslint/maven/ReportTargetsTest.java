@@ -26,7 +26,7 @@ final class ReportTargetsTest {
     BuildCheck analysis =
         Results.check(
             Results.result(root, List.of(Results.finding("A.java", Severity.ERROR)), List.of()),
-            new Reactor(List.of(new BuildModule("shop", root, BuildModule.Role.REPORTS))));
+            TestBuilds.reactor(List.of(TestBuilds.module("shop", root, BuildModule.Role.REPORTS))));
     ReportOptions options = new ReportOptions("0.1.0", root, FailingLevel.ERROR, false);
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ReportTargets targets = targets("github", " junit", "", "sarif", "gitlab=quality.json");

@@ -1,16 +1,16 @@
 package dev.eoslint.maven;
 
 import dev.eoslint.analyzer.check.Comparison;
-import dev.eoslint.analyzer.lint.Coverage;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSettings;
-import dev.eoslint.analyzer.lint.LintSummary;
 import dev.eoslint.analyzer.lint.RuleSelection;
+import dev.eoslint.analyzer.lint.TestResults;
 import dev.eoslint.analyzer.model.Counterexample;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.rule.Remedy;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.SourceRequest;
@@ -52,7 +52,9 @@ final class Results {
         Counterexample.NONE,
         List.of(),
         Optional.empty(),
-        true);
+        true,
+        List.of(),
+        Remedy.NONE);
   }
 
   static Notice incomplete(String file) {
@@ -72,8 +74,8 @@ final class Results {
                 List.of(),
                 TriggerWords.of(List.of("send"), List.of("orders")),
                 false));
-    return new LintResult(
-        root, findings, List.of(), notices, List.of(), new LintSummary(3, 0, 1, true), sources);
+    return TestResults.result(
+        root, findings, List.of(), notices, List.of(), TestResults.summary(3, 0, 1, true), sources);
   }
 
   static LintResult withGapIn(String file, LintResult result) {
@@ -94,7 +96,7 @@ final class Results {
   }
 
   private static LintResult withGap(CoverageGap gap, LintResult result) {
-    return new LintResult(
+    return TestResults.result(
         result.root(),
         result.findings(),
         result.suppressed(),
@@ -102,13 +104,13 @@ final class Results {
         result.rules(),
         result.summary(),
         result.sources(),
-        Coverage.EMPTY.withGaps(List.of(gap)),
+        TestResults.NO_COVERAGE.withGaps(List.of(gap)),
         result.docsUrl());
   }
 
   /** Returns the options of a build that sets no parameter but for the comparison. */
   static AnalysisOptions options(Comparison comparison) {
-    return new AnalysisOptions(
+    return TestBuilds.options(
         Optional.empty(),
         List.of(),
         Optional.empty(),

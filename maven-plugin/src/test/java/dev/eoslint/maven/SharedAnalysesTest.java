@@ -113,11 +113,11 @@ final class SharedAnalysesTest {
 
   private BuildCheck analyze(AnalysisOptions options) {
     runs.incrementAndGet();
-    return Results.check(result(root, List.of(), List.of()), new Reactor(List.of()));
+    return Results.check(result(root, List.of(), List.of()), TestBuilds.reactor(List.of()));
   }
 
   private static AnalysisOptions options(Optional<Boolean> includeTests) {
-    return new AnalysisOptions(
+    return TestBuilds.options(
         Optional.empty(),
         List.of(),
         includeTests,

@@ -43,7 +43,8 @@ record Why(
                             .filter(it -> placesOf(it).anyMatch(asked))
                             .toList(),
                         each.guesses().stream().filter(it -> asked.test(it.site())).toList(),
-                        each.settings()))
+                        each.settings(),
+                        List.of()))
             .filter(
                 each ->
                     !each.code().isEmpty()

@@ -2,6 +2,7 @@ package dev.eoslint.reports;
 
 import dev.eoslint.analyzer.lint.Guarantees;
 import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.lint.TestResults;
 import dev.eoslint.analyzer.model.Counterexample;
 import dev.eoslint.analyzer.model.Counterexample.Kind;
 import dev.eoslint.analyzer.model.Counterexample.Step;
@@ -57,7 +58,7 @@ final class ChargeSample {
   static LintResult in(Path root, Counterexample steps) {
     Site mark = at(BILLING, 4);
     Finding finding =
-        new Finding(
+        TestResults.finding(
             "a-rule",
             Severity.WARNING,
             Confidence.HIGH,

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.Guarantees;
 import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.model.ClassPathAdvice;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.CoverageGap.Kind;
 import dev.eoslint.analyzer.model.Flow;
@@ -134,7 +135,15 @@ final class CoverageReportsTest {
   }
 
   private static CoverageGap gap(String file, Kind kind, String... pipelines) {
-    return new CoverageGap(Site.startOf(file), kind, "Open.", "Review it.", List.of(pipelines));
+    return new CoverageGap(
+        Site.startOf(file),
+        kind,
+        "Open.",
+        "Review it.",
+        List.of(pipelines),
+        false,
+        ClassPathAdvice.NONE,
+        false);
   }
 
   private static PipelineVerdict pipeline(
@@ -216,7 +225,16 @@ final class CoverageReportsTest {
       String reason = "Call " + index / 4 + " is unknown.";
       result =
           result
-              .gap(new CoverageGap(site, Kind.UNSEEN_CODE, reason, "Declare it.", List.of("A.run")))
+              .gap(
+                  new CoverageGap(
+                      site,
+                      Kind.UNSEEN_CODE,
+                      reason,
+                      "Declare it.",
+                      List.of("A.run"),
+                      false,
+                      ClassPathAdvice.NONE,
+                      false))
               .gap(
                   new CoverageGap(
                       Site.startOf("B.java"), Kind.UNDECIDED, "Open.", "Remedy " + index + "."));

@@ -7,11 +7,11 @@ import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.Linter;
+import dev.eoslint.analyzer.lint.TestResults;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.FixIntent;
-import dev.eoslint.analyzer.rule.PageText;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleDescription;
@@ -56,7 +56,7 @@ final class FixReportsTest {
         root.resolve("producer.properties"),
         "bootstrap.servers=kafka:9092\nkey.serializer=a.B\nacks=1\nssl.key.password=hunter2\n");
     RuleDescription description =
-        new RuleDescription(
+        TestResults.rule(
             "weak",
             "Weak",
             "1",
@@ -64,7 +64,7 @@ final class FixReportsTest {
             Confidence.HIGH,
             "all",
             List.of("producer"),
-            new PageText.Given("# weak\n\nText.\n"));
+            TestResults.page("# weak\n\nText.\n"));
     result =
         new Linter(new RuleSet(List.of(new Weak()), List.of(description), Set.of("weak")))
             .lint(new LintRequest(root, List.of(root), LintSettings.defaults()));

@@ -49,7 +49,8 @@ final class MainCheckReportsTest {
               "",
               false,
               List.of(),
-              Optional.of(PassGrounds.OfId.UNIQUE_PART)),
+              Optional.of(PassGrounds.OfId.UNIQUE_PART),
+              Remedy.NONE),
           unchecked(MainCheck.AUTO_COMMIT, 3),
           unchecked(MainCheck.ISOLATION_LEVEL, 3));
 
@@ -168,12 +169,14 @@ final class MainCheckReportsTest {
     assertThat(
             console(
                 result.withKnown(
-                    new KnownFindings(List.of(first), List.of(), List.of()), List.of())))
+                    new KnownFindings(List.of(first), List.of(), List.of(), List.of(), false),
+                    List.of())))
         .contains("effects 1 failed");
     assertThat(
             console(
                 result.withKnown(
-                    new KnownFindings(List.of(first), List.of(second), List.of()), List.of())))
+                    new KnownFindings(List.of(first), List.of(second), List.of(), List.of(), false),
+                    List.of())))
         .contains("effects 1 accepted");
   }
 

@@ -2,6 +2,7 @@ package dev.eoslint.reports;
 
 import dev.eoslint.analyzer.lint.Guarantees;
 import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.model.ClassPathAdvice;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.Flow;
@@ -95,7 +96,10 @@ final class MapSample {
                 CoverageGap.Kind.UNKNOWN_SETTING,
                 "The acks are not known.",
                 "Set them.",
-                List.of(audit.id())))
+                List.of(audit.id()),
+                false,
+                ClassPathAdvice.NONE,
+                false))
         .build()
         .withGuarantees(
             Guarantees.of(new GuaranteeMap(List.of(audit, relay, billing), List.of(route))));

@@ -5,6 +5,7 @@ import static dev.eoslint.reports.ResultBuilder.rule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.lint.TestResults;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Finding;
@@ -160,7 +161,7 @@ final class MavenConsoleLinesTest {
 
   private List<String> details(String why, String fix) {
     Finding finding =
-        new Finding(
+        TestResults.finding(
             "a-rule",
             Severity.WARNING,
             Confidence.HIGH,

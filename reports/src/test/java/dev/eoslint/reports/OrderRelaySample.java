@@ -3,10 +3,10 @@ package dev.eoslint.reports;
 import static dev.eoslint.reports.ResultBuilder.siteOf;
 
 import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.lint.TestResults;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Finding;
-import dev.eoslint.analyzer.rule.PageText;
 import dev.eoslint.analyzer.rule.RelatedSite;
 import dev.eoslint.analyzer.rule.RuleDescription;
 import dev.eoslint.analyzer.rule.Severity;
@@ -77,7 +77,7 @@ final class OrderRelaySample {
   }
 
   static RuleDescription readsUncommitted() {
-    return new RuleDescription(
+    return TestResults.rule(
         "pipeline-reads-uncommitted",
         "Transactional pipeline that reads uncommitted records",
         "0.1.0",
@@ -85,7 +85,7 @@ final class OrderRelaySample {
         Confidence.HIGH,
         "kafka-clients 0.11 and later",
         List.of("consumer", "transactions"),
-        new PageText.Given(
+        TestResults.page(
             """
         # pipeline-reads-uncommitted
 
@@ -109,7 +109,7 @@ final class OrderRelaySample {
   }
 
   private static RuleDescription externalEffect() {
-    return new RuleDescription(
+    return TestResults.rule(
         "external-effect-in-transaction",
         "External effect inside a Kafka transaction",
         "0.1.0",
@@ -117,12 +117,12 @@ final class OrderRelaySample {
         Confidence.MEDIUM,
         "all",
         List.of("effects", "transactions"),
-        new PageText.Given(
+        TestResults.page(
             "# external-effect-in-transaction\n\nAn abort does not undo an HTTP request.\n"));
   }
 
   private static RuleDescription hardcodedId() {
-    return new RuleDescription(
+    return TestResults.rule(
         "hardcoded-transactional-id",
         "Transactional id without a part of the instance",
         "0.1.0",
@@ -130,7 +130,7 @@ final class OrderRelaySample {
         Confidence.LOW,
         "all",
         List.of("identity", "transactions"),
-        new PageText.Given("# hardcoded-transactional-id\n\nTwo instances fence each other.\n"));
+        TestResults.page("# hardcoded-transactional-id\n\nTwo instances fence each other.\n"));
   }
 
   private static Finding externalEffectFinding() {

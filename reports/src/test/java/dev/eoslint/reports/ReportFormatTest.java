@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.lint.TestResults;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Confidence;
-import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.Severity;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,7 +38,7 @@ final class ReportFormatTest {
     return new ResultBuilder(folder)
         .file("empty.txt", "")
         .finding(
-            new Finding(
+            TestResults.finding(
                 "a-rule",
                 Severity.ERROR,
                 Confidence.HIGH,

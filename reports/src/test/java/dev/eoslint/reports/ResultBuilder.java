@@ -4,11 +4,11 @@ import dev.eoslint.analyzer.lint.Coverage;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSummary;
 import dev.eoslint.analyzer.lint.SuppressedFinding;
+import dev.eoslint.analyzer.lint.TestResults;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Finding;
-import dev.eoslint.analyzer.rule.PageText;
 import dev.eoslint.analyzer.rule.RelatedSite;
 import dev.eoslint.analyzer.rule.RuleDescription;
 import dev.eoslint.analyzer.rule.Severity;
@@ -36,15 +36,15 @@ final class ResultBuilder {
   private final List<SuppressedFinding> suppressed = new ArrayList<>();
   private final List<Notice> notices = new ArrayList<>();
   private final List<RuleDescription> rules = new ArrayList<>();
-  private Coverage coverage = Coverage.EMPTY;
-  private LintSummary summary = new LintSummary(40, 2, 3, true);
+  private Coverage coverage = TestResults.NO_COVERAGE;
+  private LintSummary summary = TestResults.summary(40, 2, 3, true);
 
   ResultBuilder(Path root) {
     this.root = root;
   }
 
   static RuleDescription rule(String name) {
-    return new RuleDescription(
+    return TestResults.rule(
         name,
         "Title of " + name,
         "0.1.0",
@@ -52,7 +52,7 @@ final class ResultBuilder {
         Confidence.HIGH,
         "all",
         List.of("consumer"),
-        new PageText.Given("# " + name + "\n\nSummary of " + name + ".\n"));
+        TestResults.page("# " + name + "\n\nSummary of " + name + ".\n"));
   }
 
   /** Returns the first place of {@code snippet} in {@code content}. */
@@ -164,7 +164,7 @@ final class ResultBuilder {
   }
 
   LintResult build() {
-    return new LintResult(
+    return TestResults.result(
         root,
         findings.stream().sorted().toList(),
         suppressed.stream().sorted(Comparator.comparing(SuppressedFinding::finding)).toList(),

@@ -2,11 +2,12 @@ package dev.eoslint.reports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.eoslint.analyzer.lint.TestResults;
 import dev.eoslint.analyzer.rule.Confidence;
-import dev.eoslint.analyzer.rule.PageText;
 import dev.eoslint.analyzer.rule.RuleDescription;
 import dev.eoslint.analyzer.rule.Severity;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -58,7 +59,8 @@ final class RuleTableTest {
         confidence,
         "all",
         List.of(),
-        new PageText.Given("# " + name + "\n\nText.\n"),
-        name.equals("auto-commit"));
+        TestResults.page("# " + name + "\n\nText.\n"),
+        name.equals("auto-commit"),
+        Map.of());
   }
 }

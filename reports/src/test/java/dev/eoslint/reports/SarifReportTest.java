@@ -10,10 +10,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.lint.TestResults;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Finding;
-import dev.eoslint.analyzer.rule.PageText;
 import dev.eoslint.analyzer.rule.RelatedSite;
 import dev.eoslint.analyzer.rule.RuleDescription;
 import dev.eoslint.analyzer.rule.Severity;
@@ -129,7 +129,7 @@ final class SarifReportTest {
             .finding(finding("b-rule", Site.startOf("A.java")))
             .build();
     LintResult reversed =
-        new LintResult(
+        TestResults.result(
             result.root(),
             result.findings(),
             result.suppressed(),
@@ -159,7 +159,7 @@ final class SarifReportTest {
   @Test
   void keepsRulesWithinTheLimitsOfGitHub() {
     RuleDescription verbose =
-        new RuleDescription(
+        TestResults.rule(
             "verbose-rule",
             "x".repeat(2000),
             "0.1.0",
@@ -167,7 +167,7 @@ final class SarifReportTest {
             Confidence.LOW,
             "all",
             Collections.nCopies(12, "tag"),
-            new PageText.Given("# verbose-rule\n\n" + "y".repeat(2000) + "\n"));
+            TestResults.page("# verbose-rule\n\n" + "y".repeat(2000) + "\n"));
 
     JsonNode rule = run(new ResultBuilder(root).rule(verbose).build()).at("/tool/driver/rules/0");
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSummary;
+import dev.eoslint.analyzer.lint.TestResults;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Severity;
 import java.nio.file.Path;
@@ -41,7 +42,8 @@ final class SummaryLineTest {
 
   @Test
   void saysThatATreeDoesNotUseKafka() {
-    LintResult result = new ResultBuilder(root).summary(new LintSummary(1, 0, 0, false)).build();
+    LintResult result =
+        new ResultBuilder(root).summary(TestResults.summary(1, 0, 0, false)).build();
 
     assertThat(summary(result))
         .isEqualTo(

@@ -23,8 +23,6 @@ import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.ClientConfig;
-import dev.eoslint.analyzer.model.ConsumerLoop;
-import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.source.path.DirectFileAccess;
 import dev.eoslint.analyzer.source.path.RunThread;
 import java.io.IOException;
@@ -389,25 +387,6 @@ final class ArchitectureTest {
         .dependOnClassesThat()
         .belongToAnyOf(ModelChecker.class, Violation.class)
         .check(PRODUCT);
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      classes = {
-        DeliveryHazard.SwallowedFailure.class,
-        DeliveryHazard.EarlyAcknowledgment.class,
-        DeliveryHazard.HandOff.class,
-        DeliveryHazard.UnconfirmedSend.class,
-        ConsumerLoop.SkippedFailure.class,
-        ConsumerLoop.EarlyCommit.class,
-        ConsumerLoop.HandOver.class
-      })
-  void oneAdapterKnowsTheViewsOfAHarm(Class<?> view) {
-    assertThat(
-            PRODUCT.get(view).getDirectDependenciesToSelf().stream()
-                .map(use -> use.getOriginClass().getName())
-                .filter(user -> !user.startsWith(MODEL)))
-        .containsOnly(LINK + ".HarmViews");
   }
 
   @Test

@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.fixer.InboxTable;
 import dev.eoslint.analyzer.fixer.InboxWriter;
 import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintSettings;
+import dev.eoslint.analyzer.source.CompiledClasses;
 import dev.eoslint.analyzer.source.Progress;
 import dev.eoslint.analyzer.source.ResolvedModule;
 import dev.eoslint.fixtures.ShippedLinter;
@@ -265,7 +266,10 @@ final class InboxFilesTest {
         List.of(),
         root.resolve("target"),
         Map.of("org.springframework.kafka:spring-kafka", "3.3.10"),
-        Map.of());
+        Map.of(),
+        List.of(),
+        List.of(),
+        CompiledClasses.UNKNOWN);
   }
 
   private InboxWriter writer(String input, ResolvedModule... modules) {

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.kafka.ClientRole;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Setting;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -92,7 +93,8 @@ enum StreamsClientKind {
         config.profile(),
         config.beginning(),
         config.naming(),
-        config.unreadSource());
+        config.unreadSource(),
+        Optional.empty());
   }
 
   /** Returns what the client gets of a setting, which is nothing when it is replaced. */
@@ -109,7 +111,8 @@ enum StreamsClientKind {
                 setting.site(),
                 setting.spelling(),
                 setting.conditional() || fate == Fate.UNDECIDED,
-                setting.isLong()));
+                setting.isLong(),
+                /* overridable= */ false));
   }
 
   /** What Kafka Streams does with a setting of a client. */

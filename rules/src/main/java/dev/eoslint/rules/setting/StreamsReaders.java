@@ -109,6 +109,7 @@ public final class StreamsReaders {
         /* keepsPositions= */ false,
         /* readsRecords= */ true,
         new Copies.Unclear(),
-        topology.module());
+        topology.module(),
+        List.of());
   }
 }

@@ -141,7 +141,9 @@ public final class UnsupportedCode {
                 .formatted(extent),
             CompiledKotlin.COMPILE,
             List.of(),
-            inMainSources);
+            inMainSources,
+            ClassPathAdvice.NONE,
+            /* headline= */ false);
       }
       return new CoverageGap(
           onePerFile.get(0),

@@ -40,90 +40,10 @@ public record Coverage(
     Set<String> partialRules,
     MainCheckAccount mainChecks) {
 
-  /** No clients and no gaps. */
-  public static final Coverage EMPTY = new Coverage(0, 0, 0, 0, 0, List.of());
-
   public Coverage {
     gaps = gaps.stream().distinct().sorted().toList();
     gapsWithFinding = gapsWithFinding.stream().distinct().sorted().toList();
     partialRules = Set.copyOf(partialRules);
-  }
-
-  /** Creates a coverage without the items of the main checks. */
-  public Coverage(
-      int producers,
-      int consumers,
-      int streamsApplications,
-      int pipelines,
-      int partlyKnownClients,
-      List<CoverageGap> gaps,
-      int unknownPipelines,
-      List<CoverageGap> gapsWithFinding,
-      Set<String> partialRules) {
-    this(
-        producers,
-        consumers,
-        streamsApplications,
-        pipelines,
-        partlyKnownClients,
-        gaps,
-        unknownPipelines,
-        gapsWithFinding,
-        partialRules,
-        MainCheckAccount.NONE);
-  }
-
-  /** Creates the coverage of a run that lacks no finding. */
-  public Coverage(
-      int producers,
-      int consumers,
-      int streamsApplications,
-      int pipelines,
-      int partlyKnownClients,
-      List<CoverageGap> gaps,
-      int unknownPipelines,
-      List<CoverageGap> gapsWithFinding) {
-    this(
-        producers,
-        consumers,
-        streamsApplications,
-        pipelines,
-        partlyKnownClients,
-        gaps,
-        unknownPipelines,
-        gapsWithFinding,
-        Set.of());
-  }
-
-  /** Creates a coverage in which no gap has a finding. */
-  public Coverage(
-      int producers,
-      int consumers,
-      int streamsApplications,
-      int pipelines,
-      int partlyKnownClients,
-      List<CoverageGap> gaps,
-      int unknownPipelines) {
-    this(
-        producers,
-        consumers,
-        streamsApplications,
-        pipelines,
-        partlyKnownClients,
-        gaps,
-        unknownPipelines,
-        List.of());
-  }
-
-  /** Creates a coverage without unknown pipelines. */
-  public Coverage(
-      int producers,
-      int consumers,
-      int streamsApplications,
-      int pipelines,
-      int partlyKnownClients,
-      List<CoverageGap> gaps) {
-    this(producers, consumers, streamsApplications, pipelines, partlyKnownClients, gaps, 0);
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.lint;
 import dev.eoslint.analyzer.analysis.ReadApplication;
 import dev.eoslint.analyzer.coverage.Unreached;
 import dev.eoslint.analyzer.coverage.UnsupportedCode;
+import dev.eoslint.analyzer.lint.account.MainCheckAccount;
 import dev.eoslint.analyzer.lint.account.UndecidedSettings;
 import dev.eoslint.analyzer.lint.account.UnknownIds;
 import dev.eoslint.analyzer.model.Client;
@@ -95,7 +96,10 @@ record CoverageSurvey(SourceTree sources, Predicate<String> reported) {
             pipelines.size(),
             partlyKnown,
             listed.all(),
-            Coverage.unknownAmong(pipelines));
+            Coverage.unknownAmong(pipelines),
+            List.of(),
+            Set.of(),
+            MainCheckAccount.NONE);
     return new UndecidedChecks(new UndecidedSettings(application, sources, this::isReported).all())
         .addedTo(coverage, listed);
   }

@@ -42,41 +42,6 @@ public record Inspection(
     fixContexts = List.copyOf(fixContexts);
   }
 
-  /** Creates one without what a fix needs. */
-  public Inspection(
-      PipelineVerdict pipeline,
-      List<Site> code,
-      List<Suspect> suspects,
-      List<DeadBranch> deadBranches,
-      List<UsedGuess> guesses,
-      List<DeployedSetting> settings) {
-    this(pipeline, code, suspects, deadBranches, guesses, settings, List.of());
-  }
-
-  /** Creates one without settings. */
-  public Inspection(
-      PipelineVerdict pipeline,
-      List<Site> code,
-      List<Suspect> suspects,
-      List<DeadBranch> deadBranches,
-      List<UsedGuess> guesses) {
-    this(pipeline, code, suspects, deadBranches, guesses, List.of());
-  }
-
-  /** Creates one without guesses. */
-  public Inspection(
-      PipelineVerdict pipeline,
-      List<Site> code,
-      List<Suspect> suspects,
-      List<DeadBranch> deadBranches) {
-    this(pipeline, code, suspects, deadBranches, List.of());
-  }
-
-  /** Creates one without dead branches. */
-  public Inspection(PipelineVerdict pipeline, List<Site> code, List<Suspect> suspects) {
-    this(pipeline, code, suspects, List.of());
-  }
-
   static Inspection of(
       PipelineVerdict verdict,
       List<Flow> flows,

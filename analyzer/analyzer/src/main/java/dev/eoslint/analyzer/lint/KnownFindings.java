@@ -25,19 +25,14 @@ public record KnownFindings(
     boolean failOnStale) {
 
   /** Nothing was left out. */
-  public static final KnownFindings NONE = new KnownFindings(List.of(), List.of(), List.of());
+  public static final KnownFindings NONE =
+      new KnownFindings(List.of(), List.of(), List.of(), List.of(), false);
 
   public KnownFindings {
     baselined = List.copyOf(baselined);
     preexisting = List.copyOf(preexisting);
     staleEntries = List.copyOf(staleEntries);
     outdatedEntries = List.copyOf(outdatedEntries);
-  }
-
-  /** Creates known findings whose baseline fails no run. */
-  public KnownFindings(
-      List<Finding> baselined, List<Finding> preexisting, List<Notice> staleEntries) {
-    this(baselined, preexisting, staleEntries, List.of(), false);
   }
 
   /** Returns the stale and the outdated entries, in the order of their lines. */

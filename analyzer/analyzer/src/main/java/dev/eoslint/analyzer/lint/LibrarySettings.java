@@ -31,7 +31,14 @@ public record LibrarySettings(
     Optional<Path> mavenRepository) {
   /** Reads the jars that a build tool names, and keeps nothing between runs. */
   public static final LibrarySettings DEFAULT =
-      new LibrarySettings(true, List.of(), Optional.empty());
+      new LibrarySettings(
+          true,
+          List.of(),
+          Optional.empty(),
+          Map.of(),
+          List.of(),
+          Optional.empty(),
+          Optional.empty());
 
   /** Copies the collections. */
   public LibrarySettings {
@@ -42,32 +49,6 @@ public record LibrarySettings(
             .collect(
                 Collectors.toUnmodifiableMap(
                     Map.Entry::getKey, each -> List.copyOf(each.getValue())));
-  }
-
-  /** Creates settings without class paths of single modules and folders of classes. */
-  public LibrarySettings(boolean read, List<Path> classPath, Optional<Path> cache) {
-    this(read, classPath, cache, Map.of(), List.of());
-  }
-
-  /** Creates the settings for a tree that is analyzed where it is built. */
-  public LibrarySettings(
-      boolean read,
-      List<Path> classPath,
-      Optional<Path> cache,
-      Map<Path, List<Path>> moduleClassPaths,
-      List<Path> classes) {
-    this(read, classPath, cache, moduleClassPaths, classes, Optional.empty());
-  }
-
-  /** Creates settings without a Maven repository. */
-  public LibrarySettings(
-      boolean read,
-      List<Path> classPath,
-      Optional<Path> cache,
-      Map<Path, List<Path>> moduleClassPaths,
-      List<Path> classes,
-      Optional<Path> builtIn) {
-    this(read, classPath, cache, moduleClassPaths, classes, builtIn, Optional.empty());
   }
 
   /** Returns these settings with the local Maven repository in {@code folder}. */

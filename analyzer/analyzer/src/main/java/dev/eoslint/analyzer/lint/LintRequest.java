@@ -29,20 +29,10 @@ public record LintRequest(
     Map<Path, String> buffers,
     Path home) {
 
-  /** Creates a request whose home is its root. */
-  public LintRequest(
-      Path root,
-      List<Path> inputs,
-      LintSettings settings,
-      List<ResolvedModule> modules,
-      Map<Path, String> buffers) {
-    this(root, inputs, settings, modules, buffers, root);
-  }
-
   /** Creates a request for the files as they are on disk. */
   public LintRequest(
       Path root, List<Path> inputs, LintSettings settings, List<ResolvedModule> modules) {
-    this(root, inputs, settings, modules, Map.of());
+    this(root, inputs, settings, modules, Map.of(), root);
   }
 
   /** Creates a request that relies on the build files. */

@@ -73,232 +73,6 @@ public record LintSettings(
     guarantees = List.copyOf(guarantees);
   }
 
-  /** Creates settings under which a stale baseline fails no run. */
-  public LintSettings(
-      List<String> excludes,
-      boolean includeTests,
-      FailingLevel failOn,
-      Confidence minimumConfidence,
-      Optional<KafkaVersion> kafkaVersion,
-      Map<String, RuleSetting> rules,
-      List<DeclaredClient> clients,
-      boolean failOnGaps,
-      Optional<DocsUrl> docsUrl,
-      RuntimeFacts runtime,
-      List<PathOverride> overrides,
-      List<GuaranteeSetting> guarantees,
-      LibrarySettings libraries,
-      boolean strict,
-      Severity minimumSeverity,
-      boolean selective,
-      boolean failOnUnchecked) {
-    this(
-        excludes,
-        includeTests,
-        failOn,
-        minimumConfidence,
-        kafkaVersion,
-        rules,
-        clients,
-        failOnGaps,
-        docsUrl,
-        runtime,
-        overrides,
-        guarantees,
-        libraries,
-        strict,
-        minimumSeverity,
-        selective,
-        failOnUnchecked,
-        false);
-  }
-
-  /** Creates settings under which an undecided main check is no finding. */
-  public LintSettings(
-      List<String> excludes,
-      boolean includeTests,
-      FailingLevel failOn,
-      Confidence minimumConfidence,
-      Optional<KafkaVersion> kafkaVersion,
-      Map<String, RuleSetting> rules,
-      List<DeclaredClient> clients,
-      boolean failOnGaps,
-      Optional<DocsUrl> docsUrl,
-      RuntimeFacts runtime,
-      List<PathOverride> overrides,
-      List<GuaranteeSetting> guarantees,
-      LibrarySettings libraries,
-      boolean strict,
-      Severity minimumSeverity,
-      boolean selective) {
-    this(
-        excludes,
-        includeTests,
-        failOn,
-        minimumConfidence,
-        kafkaVersion,
-        rules,
-        clients,
-        failOnGaps,
-        docsUrl,
-        runtime,
-        overrides,
-        guarantees,
-        libraries,
-        strict,
-        minimumSeverity,
-        selective,
-        false);
-  }
-
-  /** Creates settings that ask for findings of every severity. */
-  public LintSettings(
-      List<String> excludes,
-      boolean includeTests,
-      FailingLevel failOn,
-      Confidence minimumConfidence,
-      Optional<KafkaVersion> kafkaVersion,
-      Map<String, RuleSetting> rules,
-      List<DeclaredClient> clients,
-      boolean failOnGaps,
-      Optional<DocsUrl> docsUrl,
-      RuntimeFacts runtime,
-      List<PathOverride> overrides,
-      List<GuaranteeSetting> guarantees,
-      LibrarySettings libraries,
-      boolean strict) {
-    this(
-        excludes,
-        includeTests,
-        failOn,
-        minimumConfidence,
-        kafkaVersion,
-        rules,
-        clients,
-        failOnGaps,
-        docsUrl,
-        runtime,
-        overrides,
-        guarantees,
-        libraries,
-        strict,
-        Severity.INFO,
-        false);
-  }
-
-  /** Creates settings that are not strict. */
-  public LintSettings(
-      List<String> excludes,
-      boolean includeTests,
-      FailingLevel failOn,
-      Confidence minimumConfidence,
-      Optional<KafkaVersion> kafkaVersion,
-      Map<String, RuleSetting> rules,
-      List<DeclaredClient> clients,
-      boolean failOnGaps,
-      Optional<DocsUrl> docsUrl,
-      RuntimeFacts runtime,
-      List<PathOverride> overrides,
-      List<GuaranteeSetting> guarantees,
-      LibrarySettings libraries) {
-    this(
-        excludes,
-        includeTests,
-        failOn,
-        minimumConfidence,
-        kafkaVersion,
-        rules,
-        clients,
-        failOnGaps,
-        docsUrl,
-        runtime,
-        overrides,
-        guarantees,
-        libraries,
-        false);
-  }
-
-  /** Creates settings that read the jars which a build tool names. */
-  public LintSettings(
-      List<String> excludes,
-      boolean includeTests,
-      FailingLevel failOn,
-      Confidence minimumConfidence,
-      Optional<KafkaVersion> kafkaVersion,
-      Map<String, RuleSetting> rules,
-      List<DeclaredClient> clients,
-      boolean failOnGaps,
-      Optional<DocsUrl> docsUrl,
-      RuntimeFacts runtime,
-      List<PathOverride> overrides,
-      List<GuaranteeSetting> guarantees) {
-    this(
-        excludes,
-        includeTests,
-        failOn,
-        minimumConfidence,
-        kafkaVersion,
-        rules,
-        clients,
-        failOnGaps,
-        docsUrl,
-        runtime,
-        overrides,
-        guarantees,
-        LibrarySettings.DEFAULT);
-  }
-
-  /** Creates settings without promises. */
-  public LintSettings(
-      List<String> excludes,
-      boolean includeTests,
-      FailingLevel failOn,
-      Confidence minimumConfidence,
-      Optional<KafkaVersion> kafkaVersion,
-      Map<String, RuleSetting> rules,
-      List<DeclaredClient> clients,
-      boolean failOnGaps,
-      Optional<DocsUrl> docsUrl,
-      RuntimeFacts runtime,
-      List<PathOverride> overrides) {
-    this(
-        excludes,
-        includeTests,
-        failOn,
-        minimumConfidence,
-        kafkaVersion,
-        rules,
-        clients,
-        failOnGaps,
-        docsUrl,
-        runtime,
-        overrides,
-        List.of());
-  }
-
-  /** Creates settings with the defaults for the remaining components. */
-  public LintSettings(
-      List<String> excludes,
-      boolean includeTests,
-      FailingLevel failOn,
-      Confidence minimumConfidence,
-      Optional<KafkaVersion> kafkaVersion,
-      Map<String, RuleSetting> rules,
-      List<DeclaredClient> clients) {
-    this(
-        excludes,
-        includeTests,
-        failOn,
-        minimumConfidence,
-        kafkaVersion,
-        rules,
-        clients,
-        false,
-        Optional.empty(),
-        RuntimeFacts.NONE,
-        List.of());
-  }
-
   /** Returns the settings of a project that says nothing. */
   public static LintSettings defaults() {
     return new LintSettings(
@@ -308,7 +82,18 @@ public record LintSettings(
         Confidence.MEDIUM,
         Optional.empty(),
         Map.of(),
-        List.of());
+        List.of(),
+        false,
+        Optional.empty(),
+        RuntimeFacts.NONE,
+        List.of(),
+        List.of(),
+        LibrarySettings.DEFAULT,
+        false,
+        Severity.INFO,
+        false,
+        false,
+        false);
   }
 
   /** Returns these settings with more excludes. */

@@ -35,49 +35,6 @@ public record LintSummary(
     kafkaVersions = Collections.unmodifiableMap(new TreeMap<>(kafkaVersions));
   }
 
-  /** Creates the summary of a run that looked for findings of every severity. */
-  public LintSummary(
-      int javaFiles,
-      int configurationFiles,
-      int analyzedFiles,
-      boolean usesKafka,
-      String home,
-      Map<String, String> kafkaVersions,
-      FailingLevel failOn) {
-    this(
-        javaFiles,
-        configurationFiles,
-        analyzedFiles,
-        usesKafka,
-        home,
-        kafkaVersions,
-        failOn,
-        Severity.INFO);
-  }
-
-  /** Creates the summary of a run that warnings fail. */
-  public LintSummary(
-      int javaFiles,
-      int configurationFiles,
-      int analyzedFiles,
-      boolean usesKafka,
-      String home,
-      Map<String, String> kafkaVersions) {
-    this(
-        javaFiles,
-        configurationFiles,
-        analyzedFiles,
-        usesKafka,
-        home,
-        kafkaVersions,
-        FailingLevel.WARNING);
-  }
-
-  /** Creates the summary of a run whose home is its root, without versions. */
-  public LintSummary(int javaFiles, int configurationFiles, int analyzedFiles, boolean usesKafka) {
-    this(javaFiles, configurationFiles, analyzedFiles, usesKafka, "", Map.of());
-  }
-
   /** Returns the path of a file as fingerprints and the committed map have it. */
   public String fromHome(String file) {
     return Folders.inside(home, file);

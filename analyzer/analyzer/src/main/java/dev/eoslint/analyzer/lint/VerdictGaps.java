@@ -55,7 +55,8 @@ final class VerdictGaps {
                 open.remedy(),
                 List.of(),
                 false,
-                open.advice()));
+                open.advice(),
+                /* headline= */ false));
     return open.subject() instanceof GapSubject.Repeated repeated
         ? known.getOrDefault(new Place(open.site(), repeated.kind()), own)
         : own;

@@ -101,7 +101,8 @@ public final class Organization {
         List.of(),
         List.of(),
         List.of(),
-        Optional.of(peer.name()));
+        Optional.of(peer.name()),
+        /* transactional= */ false);
   }
 
   /** A peer may have judged its pipeline without knowing who writes the input in transactions. */

@@ -221,7 +221,7 @@ final class LinterTest {
             .with("application.yml", "a: b\n")
             .lint();
 
-    assertThat(result.summary()).isEqualTo(new LintSummary(2, 1, 1, true));
+    assertThat(result.summary()).isEqualTo(TestResults.summary(2, 1, 1, true));
     assertThat(result.root()).isEqualTo(folder);
   }
 

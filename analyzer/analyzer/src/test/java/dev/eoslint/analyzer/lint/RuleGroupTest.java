@@ -3,7 +3,6 @@ package dev.eoslint.analyzer.lint;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.analyzer.rule.Confidence;
-import dev.eoslint.analyzer.rule.PageText;
 import dev.eoslint.analyzer.rule.RuleDescription;
 import dev.eoslint.analyzer.rule.Severity;
 import java.io.IOException;
@@ -58,7 +57,7 @@ final class RuleGroupTest {
   }
 
   private static RuleDescription rule(String name) {
-    return new RuleDescription(
+    return TestResults.rule(
         name,
         name,
         "0.1.0",
@@ -66,6 +65,6 @@ final class RuleGroupTest {
         Confidence.HIGH,
         "all",
         List.of(),
-        new PageText.Given(name));
+        TestResults.page(name));
   }
 }

@@ -6,7 +6,6 @@ import dev.eoslint.analyzer.analysis.SampleReader;
 import dev.eoslint.analyzer.frontend.java.JavaFrontend;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.project.Project;
-import dev.eoslint.analyzer.rule.PageText;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleDescription;
@@ -79,7 +78,7 @@ public final class SampleProject {
 
   static RuleDescription description(Class<?> rule) {
     RuleInfo info = rule.getAnnotation(RuleInfo.class);
-    return new RuleDescription(
+    return TestResults.rule(
         info.name(),
         info.title(),
         info.since(),
@@ -87,7 +86,7 @@ public final class SampleProject {
         info.confidence(),
         info.kafkaVersions(),
         List.of(info.tags()),
-        new PageText.Given("# " + info.name() + "\n\nFor tests.\n"));
+        TestResults.page("# " + info.name() + "\n\nFor tests.\n"));
   }
 
   /** Finds no application at all. */

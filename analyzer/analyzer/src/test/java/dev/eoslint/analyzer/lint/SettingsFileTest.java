@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.eoslint.analyzer.dialect.effect.catalogue.DeclaredClient;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.model.EffectKind;
+import dev.eoslint.analyzer.model.RuntimeFacts;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Severity;
 import java.io.IOException;
@@ -96,7 +97,8 @@ final class SettingsFileTest {
                         Set.of("cancel"),
                         Set.of("status"),
                         Set.of(),
-                        OptionalInt.of(1)),
+                        OptionalInt.of(1),
+                        Set.of()),
                     new DeclaredClient(
                         "com.acme.Inbox",
                         EffectKind.SQL,
@@ -104,7 +106,19 @@ final class SettingsFileTest {
                         Set.of(),
                         Set.of(),
                         Set.of("firstTime"),
-                        OptionalInt.empty()))));
+                        OptionalInt.empty(),
+                        Set.of())),
+                false,
+                Optional.empty(),
+                RuntimeFacts.NONE,
+                List.of(),
+                List.of(),
+                LibrarySettings.DEFAULT,
+                false,
+                Severity.INFO,
+                false,
+                false,
+                false));
   }
 
   @ParameterizedTest

@@ -103,6 +103,7 @@ record ClientAssembly(FactCollector facts, Attribution modules, VariableDefaults
         false,
         true,
         new Copies.Unclear(),
-        modules.owning(entry.file()));
+        modules.owning(entry.file()),
+        List.of());
   }
 }

@@ -31,6 +31,7 @@ import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.KafkaVersions;
 import dev.eoslint.analyzer.model.NeededProperty;
 import dev.eoslint.analyzer.model.OffsetRead;
+import dev.eoslint.analyzer.model.Peers;
 import dev.eoslint.analyzer.model.Pipeline;
 import dev.eoslint.analyzer.model.PlainConsuming;
 import dev.eoslint.analyzer.model.PollingFault;
@@ -108,7 +109,8 @@ public final class Linker {
         parts.merge(KafkaApplication::hazards, DeliveryHazard::site),
         externalTopics,
         ConnectorTasks.join(parts.merge(KafkaApplication::flows, Flow::entry)),
-        parts.merge(KafkaApplication::jobs, CheckpointedJob::site));
+        parts.merge(KafkaApplication::jobs, CheckpointedJob::site),
+        Peers.NONE);
   }
 
   /** Joins the models of two parts of one unit, which have no infrastructure yet. */

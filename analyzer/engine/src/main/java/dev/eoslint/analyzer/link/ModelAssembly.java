@@ -40,6 +40,7 @@ import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.KafkaVersions;
 import dev.eoslint.analyzer.model.NeededProperty;
 import dev.eoslint.analyzer.model.OffsetRead;
+import dev.eoslint.analyzer.model.Peers;
 import dev.eoslint.analyzer.model.Pipeline;
 import dev.eoslint.analyzer.model.PlainConsuming;
 import dev.eoslint.analyzer.model.ProducerCall;
@@ -84,7 +85,6 @@ public final class ModelAssembly {
   private final FactCollector facts;
   private final Attribution modules;
   private final ClientAssembly clients;
-  private final HarmViews harms;
   private final ProtocolProofs proofs;
   private final IdentityHashMap<ScopeFact, TransactionScope> scopes = new IdentityHashMap<>();
 
@@ -93,7 +93,6 @@ public final class ModelAssembly {
     this.facts = facts;
     this.modules = modules;
     this.proofs = new ProtocolProofs(facts);
-    this.harms = new HarmViews(facts.hazards());
     this.clients = new ClientAssembly(facts, modules, defaults);
   }
 
@@ -127,13 +126,14 @@ public final class ModelAssembly {
             .map(this::topic)
             .toList(),
         /* brokerSettings= */ List.of(),
-        harms.hazards(),
+        facts.hazards().stream().distinct().toList(),
         /* externalTopics= */ List.of(),
         facts.flows().all().stream()
             .map(this::flow)
             .filter(ModelAssembly::isOfApplication)
             .toList(),
-        facts.seen(CheckpointedJob.class));
+        facts.seen(CheckpointedJob.class),
+        Peers.NONE);
   }
 
   private Sending sending() {
@@ -165,14 +165,7 @@ public final class ModelAssembly {
     Consumer consumer =
         loop.consumer().map(clients::consumer).orElseGet(() -> clients.unseen(loop.poll()));
     return new ConsumerLoop(
-        consumer,
-        loop.poll(),
-        transactional,
-        loop.keepsPositions(),
-        harms.earlyCommits(loop.poll(), consumer),
-        harms.skippedFailures(loop.poll(), consumer),
-        harms.handOvers(loop.poll(), consumer),
-        loop.modeWithoutCommit());
+        consumer, loop.poll(), transactional, loop.keepsPositions(), loop.modeWithoutCommit());
   }
 
   /** A library has listeners and methods that send for ends of its own, or that nothing calls. */
@@ -275,7 +268,7 @@ public final class ModelAssembly {
         facts.seen(ProducerCallFact.class).stream().map(this::call).distinct().toList(),
         facts.seen(ProducerState.Failed.class),
         facts.seen(OffsetsFact.class).stream().map(this::offsets).toList(),
-        Stream.concat(facts.pollingFaults().stream(), harms.pollingFaults().stream()).toList(),
+        facts.pollingFaults(),
         facts.seen(ConcurrentTransaction.class),
         new FaultAssembly(facts, modules).faults(),
         facts.seen(ShortLivedProducer.class),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.analyzer.config.ConfigurationFiles;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
+import dev.eoslint.analyzer.source.CompiledClasses;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.ResolvedModule;
 import dev.eoslint.analyzer.source.SourceFile;
@@ -132,7 +133,10 @@ final class ProjectTest {
                 List.of(),
                 root.resolve("target"),
                 Map.of("org.apache.kafka:kafka-clients", "2.8.2"),
-                Map.of()));
+                Map.of(),
+                List.of(),
+                List.of(),
+                CompiledClasses.UNKNOWN));
 
     assertThat(project.sources().file("src/it/A.java")).isPresent();
     assertThat(KafkaVersionDetection.detect(project.buildFiles()))
@@ -158,7 +162,15 @@ final class ProjectTest {
   private ResolvedModule ofGradle(String name, List<Path> used) {
     Path folder = root.resolve(name);
     return new ResolvedModule(
-        folder, List.of(), List.of(), folder.resolve("build"), Map.of(), Map.of(), List.of(), used);
+        folder,
+        List.of(),
+        List.of(),
+        folder.resolve("build"),
+        Map.of(),
+        Map.of(),
+        List.of(),
+        used,
+        CompiledClasses.UNKNOWN);
   }
 
   @Test

@@ -19,11 +19,6 @@ public record AbandonedTransaction(
     path = List.copyOf(path);
   }
 
-  /** Creates one whose transaction is known to be open. */
-  public AbandonedTransaction(Site site, Means means, Site begin, List<CallStep> path) {
-    this(site, means, begin, path, Proof.COMPLETE);
-  }
-
   /** How a producer is given up. */
   public enum Means {
     /** It is closed with a timeout of zero, so that the transaction is not aborted. */

@@ -14,11 +14,6 @@ import java.util.List;
 public record AheadOffsets(
     Kind kind, Site site, Site other, List<CallStep> path, Explanation explanation) {
 
-  /** Creates the offsets of a plain consumer. */
-  public AheadOffsets(Kind kind, Site site, Site other, List<CallStep> path) {
-    this(kind, site, other, path, Explanation.NONE);
-  }
-
   /** Copies the path. */
   public AheadOffsets {
     path = List.copyOf(path);

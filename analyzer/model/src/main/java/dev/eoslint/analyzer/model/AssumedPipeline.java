@@ -9,10 +9,4 @@ package dev.eoslint.analyzer.model;
  * @param mayBeUnused whether only a library's factory shows the consumer, and no listener of the
  *     application is seen. Its settings then support no finding, and are not checked unless safe.
  */
-public record AssumedPipeline(Consumer consumer, Site producer, boolean mayBeUnused) {
-
-  /** Creates the pipeline of a consumer that the application itself declares. */
-  public AssumedPipeline(Consumer consumer, Site producer) {
-    this(consumer, producer, false);
-  }
-}
+public record AssumedPipeline(Consumer consumer, Site producer, boolean mayBeUnused) {}

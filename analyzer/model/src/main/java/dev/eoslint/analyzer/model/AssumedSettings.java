@@ -16,14 +16,9 @@ import java.util.Optional;
 public record AssumedSettings(
     Site reader, Consumer source, Optional<String> searched, Optional<ApplicationModule> module) {
 
-  /** Creates settings that count for the reader in any module. */
-  public AssumedSettings(Site reader, Consumer source, Optional<String> searched) {
-    this(reader, source, searched, Optional.empty());
-  }
-
   /** Creates settings that count for all keys. */
   public AssumedSettings(Site reader, Consumer source) {
-    this(reader, source, Optional.empty());
+    this(reader, source, Optional.empty(), Optional.empty());
   }
 
   /** Returns these settings for the reader of one module. */

@@ -15,11 +15,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record CallStep(Site site, String description, TargetChoice choice, Optional<Site> callee) {
 
-  /** Creates a step that enters no declared method, and whose target is not in doubt. */
-  public CallStep(Site site, String description) {
-    this(site, description, TargetChoice.ONLY, Optional.empty());
-  }
-
   @Override
   public boolean equals(@Nullable Object other) {
     return other instanceof CallStep step

@@ -44,30 +44,6 @@ public record ClientConfig(
     frameworkDefaults = List.copyOf(frameworkDefaults);
   }
 
-  /** Creates a configuration that no code is known to have made incomplete. */
-  public ClientConfig(
-      ClientRole role,
-      List<Setting> settings,
-      List<IgnoredSetting> ignored,
-      List<FrameworkDefault> frameworkDefaults,
-      boolean complete,
-      Optional<String> profile,
-      Optional<Site> beginning,
-      Optional<KeyNaming> naming,
-      Optional<String> unreadSource) {
-    this(
-        role,
-        settings,
-        ignored,
-        frameworkDefaults,
-        complete,
-        profile,
-        beginning,
-        naming,
-        unreadSource,
-        Optional.empty());
-  }
-
   /** Creates a configuration without an unread source. */
   public ClientConfig(
       ClientRole role,
@@ -87,6 +63,7 @@ public record ClientConfig(
         profile,
         beginning,
         naming,
+        Optional.empty(),
         Optional.empty());
   }
 

@@ -58,12 +58,6 @@ public record ConcurrentTransaction(
     this(begin, threads, started, producer, path, explanation, false);
   }
 
-  /** Creates a transaction of a plain producer. */
-  public ConcurrentTransaction(
-      Site begin, Threads threads, Site started, Optional<Site> producer, List<CallStep> path) {
-    this(begin, threads, started, producer, path, Explanation.NONE);
-  }
-
   /** What several threads are. */
   public enum Threads {
     /** Tasks that a loop of the application starts. */

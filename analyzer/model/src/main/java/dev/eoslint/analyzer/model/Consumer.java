@@ -46,28 +46,4 @@ public record Consumer(
     topics = List.copyOf(topics);
     topicPatterns = List.copyOf(topicPatterns);
   }
-
-  /** Creates a consumer that subscribes to no known pattern. */
-  public Consumer(
-      Site creation,
-      Framework framework,
-      List<ClientConfig> configs,
-      List<Value> topics,
-      boolean subscribes,
-      boolean keepsPositions,
-      boolean readsRecords,
-      Copies copies,
-      ApplicationModule module) {
-    this(
-        creation,
-        framework,
-        configs,
-        topics,
-        subscribes,
-        keepsPositions,
-        readsRecords,
-        copies,
-        module,
-        List.of());
-  }
 }

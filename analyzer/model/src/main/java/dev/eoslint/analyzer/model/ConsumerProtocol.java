@@ -36,41 +36,4 @@ public record ConsumerProtocol(
     assumedSettings = List.copyOf(assumedSettings);
     replyContainers = List.copyOf(replyContainers);
   }
-
-  /** Creates a protocol without reply containers. */
-  public ConsumerProtocol(
-      List<GroupCall> groupCalls,
-      List<ShareConsumer> shareConsumers,
-      List<ShareUse> shareUses,
-      List<SpanningTransaction> spanningTransactions,
-      List<AheadOffsets> aheadOffsets,
-      List<AssumedPipeline> assumedPipelines,
-      List<AssumedSettings> assumedSettings) {
-    this(
-        groupCalls,
-        shareConsumers,
-        shareUses,
-        spanningTransactions,
-        aheadOffsets,
-        assumedPipelines,
-        assumedSettings,
-        List.of());
-  }
-
-  /** Creates a protocol without assumptions. */
-  public ConsumerProtocol(
-      List<GroupCall> groupCalls,
-      List<ShareConsumer> shareConsumers,
-      List<ShareUse> shareUses,
-      List<SpanningTransaction> spanningTransactions,
-      List<AheadOffsets> aheadOffsets) {
-    this(
-        groupCalls,
-        shareConsumers,
-        shareUses,
-        spanningTransactions,
-        aheadOffsets,
-        List.of(),
-        List.of());
-  }
 }

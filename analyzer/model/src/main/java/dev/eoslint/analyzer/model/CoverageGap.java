@@ -38,42 +38,14 @@ public record CoverageGap(
     pipelines = List.copyOf(pipelines);
   }
 
-  /** Creates a gap that is no headline. */
-  public CoverageGap(
-      Site site,
-      Kind kind,
-      String reason,
-      String remedy,
-      List<String> pipelines,
-      boolean uncompiled,
-      ClassPathAdvice advice) {
-    this(site, kind, reason, remedy, pipelines, uncompiled, advice, false);
-  }
-
-  /** Creates a gap that a class path would not close. */
-  public CoverageGap(
-      Site site,
-      Kind kind,
-      String reason,
-      String remedy,
-      List<String> pipelines,
-      boolean uncompiled) {
-    this(site, kind, reason, remedy, pipelines, uncompiled, ClassPathAdvice.NONE);
-  }
-
   /** Creates a gap whose remedy ends with the guess of {@code advice}. */
   public CoverageGap(Site site, Kind kind, String reason, String remedy, ClassPathAdvice advice) {
-    this(site, kind, reason, remedy + advice.guess(), List.of(), false, advice);
-  }
-
-  /** Creates a gap that compiling would not close. */
-  public CoverageGap(Site site, Kind kind, String reason, String remedy, List<String> pipelines) {
-    this(site, kind, reason, remedy, pipelines, false);
+    this(site, kind, reason, remedy + advice.guess(), List.of(), false, advice, false);
   }
 
   /** Creates a gap that is in no verdict. */
   public CoverageGap(Site site, Kind kind, String reason, String remedy) {
-    this(site, kind, reason, remedy, List.of());
+    this(site, kind, reason, remedy, List.of(), false, ClassPathAdvice.NONE, false);
   }
 
   /** Returns the same gap in the verdicts of other pipelines. */

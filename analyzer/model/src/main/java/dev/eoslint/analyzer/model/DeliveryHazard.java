@@ -33,17 +33,6 @@ public sealed interface DeliveryHazard {
       Explanation explanation)
       implements DeliveryHazard {
 
-    public SplitWrite(
-        Site site,
-        Value topic,
-        Site write,
-        Optional<Site> transaction,
-        Order order,
-        boolean redelivered,
-        List<CallStep> path) {
-      this(site, topic, write, transaction, order, redelivered, path, Explanation.NONE);
-    }
-
     /** Which of the two becomes permanent first. */
     public enum Order {
       /** The record is published while the database transaction is open. */
@@ -63,51 +52,7 @@ public sealed interface DeliveryHazard {
    * @param site the write that marks or deletes the row
    */
   record RowSettledBeforeCommit(Site site, Site send, List<CallStep> path, Explanation explanation)
-      implements DeliveryHazard {
-
-    public RowSettledBeforeCommit(Site site, Site send, List<CallStep> path) {
-      this(site, send, path, Explanation.NONE);
-    }
-  }
-
-  /**
-   * The source of a record is given up whether or not its send succeeds.
-   *
-   * @param site the send
-   * @param settlement the listener whose offset is committed, or the write that marks a row; the
-   *     send itself if it is never made
-   * @param row whether the source is a database row
-   * @param handlers the handlers that would swallow its failure even if the code waited for it
-   */
-  record UnconfirmedSend(
-      Site site,
-      Value topic,
-      Site settlement,
-      boolean row,
-      List<CallStep> path,
-      Explanation explanation,
-      List<Site> handlers)
-      implements DeliveryHazard {
-
-    public UnconfirmedSend {
-      handlers = List.copyOf(handlers);
-    }
-
-    public UnconfirmedSend(
-        Site site,
-        Value topic,
-        Site settlement,
-        boolean row,
-        List<CallStep> path,
-        Explanation explanation) {
-      this(site, topic, settlement, row, path, explanation, List.of());
-    }
-
-    public UnconfirmedSend(
-        Site site, Value topic, Site settlement, boolean row, List<CallStep> path) {
-      this(site, topic, settlement, row, path, Explanation.NONE);
-    }
-  }
+      implements DeliveryHazard {}
 
   /**
    * A send reports success as soon as its record is buffered.
@@ -121,8 +66,7 @@ public sealed interface DeliveryHazard {
 
   /**
    * A loss or duplicate that the search for failures has found, or that the code or a setting
-   * shows. {@link SwallowedFailure}, {@link EarlyAcknowledgment}, {@link HandOff} and {@link
-   * UnconfirmedSend} are views of the harms that have a context.
+   * shows.
    *
    * @param site the cause
    * @param other a second place, as the kind says
@@ -150,35 +94,6 @@ public sealed interface DeliveryHazard {
       List<TargetChoice> choices)
       implements DeliveryHazard {
 
-    /** Creates a harm without an evidence class. */
-    public ProvenHarm(
-        Site site,
-        Kind kind,
-        Site other,
-        Site work,
-        String topic,
-        List<CallStep> path,
-        Counterexample counterexample,
-        Stake stake,
-        String assumption,
-        Optional<HarmContext> context,
-        Explanation explanation) {
-      this(
-          site,
-          kind,
-          other,
-          work,
-          topic,
-          path,
-          counterexample,
-          stake,
-          assumption,
-          context,
-          explanation,
-          Optional.empty(),
-          TargetChoice.along(path));
-    }
-
     /** Creates a harm that reads the same in any framework. */
     public ProvenHarm(
         Site site,
@@ -201,7 +116,9 @@ public sealed interface DeliveryHazard {
           stake,
           assumption,
           Optional.empty(),
-          Explanation.NONE);
+          Explanation.NONE,
+          Optional.empty(),
+          TargetChoice.along(path));
     }
 
     /** Creates a proven harm to the work of a pipeline. */
@@ -410,81 +327,6 @@ public sealed interface DeliveryHazard {
       implements DeliveryHazard {}
 
   /**
-   * The failure of a listener ends without a redelivery.
-   *
-   * @param site the {@code catch}, acknowledgment or error handler
-   * @param processing the call that can fail
-   * @param commitsOutput whether the container's transaction commits what was sent until then
-   */
-  record SwallowedFailure(
-      Site site, Means means, Site processing, boolean commitsOutput, Explanation explanation)
-      implements DeliveryHazard {
-
-    public SwallowedFailure(Site site, Means means, Site processing, boolean commitsOutput) {
-      this(site, means, processing, commitsOutput, Explanation.NONE);
-    }
-
-    /** What ends the failure. */
-    public enum Means {
-      /** A {@code catch} that only logs. */
-      CATCH,
-      /** An acknowledgment in a {@code finally} block or before a rethrow. */
-      ACKNOWLEDGMENT,
-      /** An error handler or failure strategy that only logs. */
-      LOGGING_HANDLER,
-      /** An error handler that retries, and then a recoverer of the application that only logs. */
-      LOGGING_RECOVERER,
-      /** An error handler that retries and then, by default, logs. */
-      NO_RECOVERER,
-      /** An error handler whose recoverer may keep the record, as in a dead-letter topic. */
-      RECOVERER,
-      /** The record is forwarded to a retry topic. */
-      RETRY_TOPIC,
-      /** The framework's default, which gives up within seconds and only logs. */
-      DEFAULT_HANDLER
-    }
-  }
-
-  /**
-   * A listener acknowledges a record before its work is permanent.
-   *
-   * @param site the acknowledgment
-   * @param transaction the open database transaction, if the work is done but not committed
-   * @param chosen whether a setting whose only purpose is to acknowledge first asks for it
-   */
-  record EarlyAcknowledgment(
-      Site site,
-      Site processing,
-      Optional<Site> transaction,
-      Explanation explanation,
-      boolean chosen)
-      implements DeliveryHazard {
-
-    public EarlyAcknowledgment(
-        Site site, Site processing, Optional<Site> transaction, Explanation explanation) {
-      this(site, processing, transaction, explanation, false);
-    }
-
-    public EarlyAcknowledgment(Site site, Site processing, Optional<Site> transaction) {
-      this(site, processing, transaction, Explanation.NONE);
-    }
-  }
-
-  /**
-   * A listener gives its work to another thread and does not wait for it.
-   *
-   * @param site the call that hands the work off
-   * @param acknowledgedThere whether the tasks acknowledge, in whatever order they end
-   */
-  record HandOff(Site site, Site processing, boolean acknowledgedThere, Explanation explanation)
-      implements DeliveryHazard {
-
-    public HandOff(Site site, Site processing, boolean acknowledgedThere) {
-      this(site, processing, acknowledgedThere, Explanation.NONE);
-    }
-  }
-
-  /**
    * A send that does not take part in the transaction that the code around it suggests.
    *
    * @param site the send
@@ -498,10 +340,6 @@ public sealed interface DeliveryHazard {
       List<CallStep> path,
       Explanation explanation)
       implements DeliveryHazard {
-
-    public StraySend(Site site, Value topic, Reason reason, Site boundary, List<CallStep> path) {
-      this(site, topic, reason, boundary, path, Explanation.NONE);
-    }
 
     /** Why it does not take part. */
     public enum Reason {
@@ -534,13 +372,7 @@ public sealed interface DeliveryHazard {
       Optional<Site> setting,
       boolean ownFactory,
       Explanation explanation)
-      implements DeliveryHazard {
-
-    public AcknowledgmentMismatch(
-        Site site, String mode, boolean manual, Optional<Site> setting, boolean ownFactory) {
-      this(site, mode, manual, setting, ownFactory, Explanation.NONE);
-    }
-  }
+      implements DeliveryHazard {}
 
   /**
    * A container that waits for acknowledgments has a consumer that commits by itself.
@@ -567,12 +399,7 @@ public sealed interface DeliveryHazard {
    * @param lookup the details
    */
   record UnnamedManager(Site site, Optional<Site> write, Optional<ManagerLookup> lookup)
-      implements DeliveryHazard {
-    /** Creates a hazard without the details. */
-    public UnnamedManager(Site site, Optional<Site> write) {
-      this(site, write, Optional.empty());
-    }
-  }
+      implements DeliveryHazard {}
 
   /** A bean, or an annotation that names a manager, does not get the one that it needs. */
   record UnfitManager(ManagerLookup lookup) implements DeliveryHazard {
@@ -598,28 +425,7 @@ public sealed interface DeliveryHazard {
       Explanation explanation,
       Optional<String> doubt,
       boolean unreadSettings)
-      implements DeliveryHazard {
-    /** Creates a hazard of an application whose settings were all read. */
-    public SendWithoutTransaction(
-        Site site,
-        Site entry,
-        String fix,
-        List<CallStep> path,
-        Explanation explanation,
-        Optional<String> doubt) {
-      this(site, entry, fix, path, explanation, doubt, false);
-    }
-
-    /** Creates a hazard that nothing puts in doubt. */
-    public SendWithoutTransaction(
-        Site site, Site entry, String fix, List<CallStep> path, Explanation explanation) {
-      this(site, entry, fix, path, explanation, Optional.empty());
-    }
-
-    public SendWithoutTransaction(Site site, Site entry, String fix, List<CallStep> path) {
-      this(site, entry, fix, path, Explanation.NONE);
-    }
-  }
+      implements DeliveryHazard {}
 
   /**
    * A framework commits the offsets of records that a transaction of the listener commits too.
@@ -646,11 +452,5 @@ public sealed interface DeliveryHazard {
       boolean overridable,
       String fix,
       Optional<String> doubt)
-      implements DeliveryHazard {
-    /** Creates a hazard that nothing puts in doubt. */
-    public FactoryWithoutPrefix(
-        Site site, String user, Site configuration, boolean overridable, String fix) {
-      this(site, user, configuration, overridable, fix, Optional.empty());
-    }
-  }
+      implements DeliveryHazard {}
 }

@@ -23,17 +23,6 @@ public record Deployment(
     Optional<ApplicationModule> module,
     boolean exact) {
 
-  /** Creates one whose number includes the instances of an update. */
-  public Deployment(
-      String name,
-      String kind,
-      Site site,
-      int instances,
-      Names names,
-      Optional<ApplicationModule> module) {
-    this(name, kind, site, instances, names, module, true);
-  }
-
   /**
    * What becomes of the names of instances.
    *

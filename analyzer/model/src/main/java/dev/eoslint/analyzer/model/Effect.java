@@ -40,56 +40,6 @@ public record Effect(
     path = List.copyOf(path);
   }
 
-  /** Creates an effect without grounds of its own. */
-  public Effect(
-      Site site,
-      EffectKind kind,
-      String call,
-      Repetition repetition,
-      String reason,
-      List<IdempotencyEvidence> evidence,
-      List<CallStep> path,
-      Basis basis,
-      Optional<String> declarableType,
-      boolean failsOnRetry) {
-    this(
-        site,
-        kind,
-        call,
-        repetition,
-        reason,
-        evidence,
-        path,
-        basis,
-        declarableType,
-        failsOnRetry,
-        Optional.empty());
-  }
-
-  /** Creates an effect that fails on a retry only if it is an insert without any guard. */
-  public Effect(
-      Site site,
-      EffectKind kind,
-      String call,
-      Repetition repetition,
-      String reason,
-      List<IdempotencyEvidence> evidence,
-      List<CallStep> path,
-      Basis basis,
-      Optional<String> declarableType) {
-    this(
-        site,
-        kind,
-        call,
-        repetition,
-        reason,
-        evidence,
-        path,
-        basis,
-        declarableType,
-        repetition == Repetition.ADDS_OR_FAILS && evidence.isEmpty());
-  }
-
   /** Creates an effect that is judged by its code alone. */
   public Effect(
       Site site,
@@ -99,7 +49,18 @@ public record Effect(
       String reason,
       List<IdempotencyEvidence> evidence,
       List<CallStep> path) {
-    this(site, kind, call, repetition, reason, evidence, path, Basis.CODE, Optional.empty());
+    this(
+        site,
+        kind,
+        call,
+        repetition,
+        reason,
+        evidence,
+        path,
+        Basis.CODE,
+        Optional.empty(),
+        repetition == Effect.Repetition.ADDS_OR_FAILS && evidence.isEmpty(),
+        Optional.empty());
   }
 
   /** Returns whether a repetition does harm that nothing in view prevents. */

@@ -48,68 +48,6 @@ public record Flow(
     reached = List.copyOf(reached);
   }
 
-  /** Creates a flow without a review. */
-  public Flow(
-      Site entry,
-      Origin origin,
-      ApplicationModule module,
-      Optional<Consumer> consumer,
-      List<Value> inputs,
-      List<Claim> claims,
-      List<Output> outputs,
-      List<SideEffect> effects,
-      Grounds grounds,
-      Grounds unseenWork,
-      Optional<Site> transactionPerRecord,
-      List<Site> reached,
-      Optional<PlugIn> plugIn) {
-    this(
-        entry,
-        origin,
-        module,
-        consumer,
-        inputs,
-        claims,
-        outputs,
-        effects,
-        grounds,
-        unseenWork,
-        transactionPerRecord,
-        reached,
-        plugIn,
-        Review.NONE);
-  }
-
-  /** Creates a flow that is neither a connector nor a task. */
-  public Flow(
-      Site entry,
-      Origin origin,
-      ApplicationModule module,
-      Optional<Consumer> consumer,
-      List<Value> inputs,
-      List<Claim> claims,
-      List<Output> outputs,
-      List<SideEffect> effects,
-      Grounds grounds,
-      Grounds unseenWork,
-      Optional<Site> transactionPerRecord,
-      List<Site> reached) {
-    this(
-        entry,
-        origin,
-        module,
-        consumer,
-        inputs,
-        claims,
-        outputs,
-        effects,
-        grounds,
-        unseenWork,
-        transactionPerRecord,
-        reached,
-        Optional.empty());
-  }
-
   /** Returns whether it commits offsets or sends records in a Kafka transaction. */
   public boolean isTransactional() {
     return Stream.concat(

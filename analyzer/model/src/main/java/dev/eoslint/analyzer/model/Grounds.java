@@ -37,13 +37,7 @@ public record Grounds(
    *
    * @param counterexample a run that does the harm; empty if none is known
    */
-  public record Weakness(Harm harm, Site site, String text, Counterexample counterexample) {
-
-    /** Creates a weakness without a counterexample. */
-    public Weakness(Harm harm, Site site, String text) {
-      this(harm, site, text, Counterexample.NONE);
-    }
-  }
+  public record Weakness(Harm harm, Site site, String text, Counterexample counterexample) {}
 
   /** What a verdict takes for granted, in one sentence. */
   public record Assumption(Site site, String text) {}
@@ -70,32 +64,17 @@ public record Grounds(
       rules = List.copyOf(rules);
     }
 
-    /** Creates a gap about the code at its place. */
-    public Gap(
-        Doubt doubt,
-        Site site,
-        String reason,
-        String remedy,
-        GapKind kind,
-        ClassPathAdvice advice,
-        List<String> rules) {
-      this(doubt, site, reason, remedy, kind, advice, rules, GapSubject.CODE);
-    }
-
-    /** Creates a gap that names no rule. */
-    public Gap(
-        Doubt doubt,
-        Site site,
-        String reason,
-        String remedy,
-        GapKind kind,
-        ClassPathAdvice advice) {
-      this(doubt, site, reason, remedy, kind, advice, List.of());
-    }
-
     /** Creates a gap that the code leaves undecided. */
     public Gap(Doubt doubt, Site site, String reason, String remedy) {
-      this(doubt, site, reason, remedy, GapKind.UNDECIDED, ClassPathAdvice.NONE);
+      this(
+          doubt,
+          site,
+          reason,
+          remedy,
+          GapKind.UNDECIDED,
+          ClassPathAdvice.NONE,
+          List.of(),
+          GapSubject.CODE);
     }
 
     /** Returns the same gap with another doubt. */
@@ -186,7 +165,16 @@ public record Grounds(
   /** Returns grounds that hold one gap, whose remedy ends with the guess of {@code advice}. */
   public static Grounds open(
       GapKind kind, Doubt doubt, Site site, String reason, String remedy, ClassPathAdvice advice) {
-    return open(new Gap(doubt, site, reason, remedy + advice.guess(), kind, advice));
+    return open(
+        new Gap(
+            doubt,
+            site,
+            reason,
+            remedy + advice.guess(),
+            kind,
+            advice,
+            List.of(),
+            GapSubject.CODE));
   }
 
   /** Returns grounds that hold this gap. */
@@ -203,7 +191,9 @@ public record Grounds(
                 reason,
                 gap.remedy(),
                 GapKind.UNDECIDED,
-                gap.advice())
+                gap.advice(),
+                List.of(),
+                GapSubject.CODE)
             .about(new GapSubject.Repeated(gap.kind())));
   }
 

@@ -24,32 +24,15 @@ public record IdempotencyEvidence(
     Optional<PassGrounds.OfCall> grounds,
     Optional<String> header) {
 
-  /** Creates evidence that is in no HTTP header. */
-  public IdempotencyEvidence(
-      Site site,
-      String description,
-      boolean accepted,
-      Optional<FailureDomain> domain,
-      Kind kind,
-      Optional<PassGrounds.OfCall> grounds) {
-    this(site, description, accepted, domain, kind, grounds, Optional.empty());
-  }
-
   /** Creates evidence that gives no grounds. */
   public IdempotencyEvidence(
       Site site, String description, boolean accepted, Optional<FailureDomain> domain, Kind kind) {
-    this(site, description, accepted, domain, kind, Optional.empty());
-  }
-
-  /** Creates evidence of no particular kind. */
-  public IdempotencyEvidence(
-      Site site, String description, boolean accepted, Optional<FailureDomain> domain) {
-    this(site, description, accepted, domain, Kind.OTHER);
+    this(site, description, accepted, domain, kind, Optional.empty(), Optional.empty());
   }
 
   /** Creates evidence that the effect itself carries. */
   public IdempotencyEvidence(Site site, String description, boolean accepted) {
-    this(site, description, accepted, Optional.empty());
+    this(site, description, accepted, Optional.empty(), IdempotencyEvidence.Kind.OTHER);
   }
 
   /** Creates evidence of a kind that the effect itself carries. */

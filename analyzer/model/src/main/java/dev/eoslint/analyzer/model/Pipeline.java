@@ -37,28 +37,6 @@ public record Pipeline(
     ownTransactions = List.copyOf(ownTransactions);
   }
 
-  /**
-   * Creates a pipeline that is not presumed, and whose own transactions are those of {@code
-   * unmanaged}.
-   */
-  public Pipeline(
-      Consumer consumer,
-      Site entry,
-      Optional<TransactionScope> transaction,
-      boolean wholePolls,
-      List<Action> actions,
-      Optional<UnmanagedContainer> unmanaged) {
-    this(
-        consumer,
-        entry,
-        transaction,
-        wholePolls,
-        actions,
-        unmanaged,
-        false,
-        unmanaged.map(UnmanagedContainer::ownTransactions).orElse(List.of()));
-  }
-
   /** Returns the external effects outside of the transaction. */
   public List<Effect> effects() {
     return actions.stream().filter(Effect.class::isInstance).map(Effect.class::cast).toList();

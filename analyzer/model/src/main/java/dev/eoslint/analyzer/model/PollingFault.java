@@ -21,15 +21,9 @@ public record PollingFault(
     Explanation explanation,
     boolean afterCommit) {
 
-  /** Creates a fault that is not known to follow the commit of a transaction. */
-  public PollingFault(
-      Kind kind, Site site, Site other, List<CallStep> path, Explanation explanation) {
-    this(kind, site, other, path, explanation, false);
-  }
-
   /** Creates a fault of a plain consumer. */
   public PollingFault(Kind kind, Site site, Site other, List<CallStep> path) {
-    this(kind, site, other, path, Explanation.NONE);
+    this(kind, site, other, path, Explanation.NONE, false);
   }
 
   /** Copies the path. */
@@ -67,8 +61,6 @@ public record PollingFault(
     NEXT_OFFSETS_DROPPED,
     /** The commit at {@code site} covers the records that the poll at {@code other} discards. */
     COMMITS_DISCARDED_RECORDS,
-    /** The commit at {@code site} does not wait for the tasks submitted at {@code other}. */
-    COMMITS_BEFORE_TASKS_END,
     /**
      * The comparison at {@code site} waits for a record just before the end offset. The consumer is
      * created at {@code other}.

@@ -35,18 +35,6 @@ public record ProducerCall(
     proofs = Map.copyOf(proofs);
   }
 
-  /** Creates a call whose states are not proven. */
-  public ProducerCall(
-      Site site,
-      Kind kind,
-      List<ProducerState> before,
-      Optional<Producer> producer,
-      boolean conditional,
-      boolean handling,
-      List<CallStep> path) {
-    this(site, kind, before, producer, conditional, handling, path, Map.of());
-  }
-
   /** Returns how far it is proven that a run makes the call in {@code state}. */
   public Proof proofOf(ProducerState state) {
     return proofs.getOrDefault(state, Proof.UNKNOWN_PATH);

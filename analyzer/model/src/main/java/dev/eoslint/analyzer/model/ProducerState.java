@@ -127,17 +127,6 @@ public sealed interface ProducerState {
       Optional<Site> leftOut,
       boolean onlyFatal) {
 
-    /** Creates the way into a handler that may catch more than fatal errors. */
-    public Caught(
-        Site handler,
-        String exception,
-        boolean onlyReports,
-        Site protectedBlock,
-        boolean onlyCall,
-        Optional<Site> leftOut) {
-      this(handler, exception, onlyReports, protectedBlock, onlyCall, leftOut, false);
-    }
-
     /** Returns the name of the exception without its package. */
     public String simpleName() {
       return Words.afterLastDot(exception);

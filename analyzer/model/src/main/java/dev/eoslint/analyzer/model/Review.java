@@ -22,7 +22,8 @@ public record Review(
     RetryContext retries) {
 
   /** That of a flow without code. */
-  public static final Review NONE = new Review(List.of(), List.of());
+  public static final Review NONE =
+      new Review(List.of(), List.of(), List.of(), List.of(), Set.of(), RetryContext.NONE);
 
   /** Copies the lists. */
   public Review {
@@ -31,35 +32,6 @@ public record Review(
     deadBranches = List.copyOf(deadBranches);
     guesses = List.copyOf(guesses);
     unsearched = Set.copyOf(unsearched);
-  }
-
-  /** Creates one whose retries need no special advice. */
-  public Review(
-      List<Site> code,
-      List<Suspect> suspects,
-      List<DeadBranch> deadBranches,
-      List<UsedGuess> guesses,
-      Set<FlowTrait> unsearched) {
-    this(code, suspects, deadBranches, guesses, unsearched, RetryContext.NONE);
-  }
-
-  /** Creates that of a flow that was searched. */
-  public Review(
-      List<Site> code,
-      List<Suspect> suspects,
-      List<DeadBranch> deadBranches,
-      List<UsedGuess> guesses) {
-    this(code, suspects, deadBranches, guesses, Set.of());
-  }
-
-  /** Creates one without guesses. */
-  public Review(List<Site> code, List<Suspect> suspects, List<DeadBranch> deadBranches) {
-    this(code, suspects, deadBranches, List.of());
-  }
-
-  /** Creates one without dead branches. */
-  public Review(List<Site> code, List<Suspect> suspects) {
-    this(code, suspects, List.of());
   }
 
   /** Returns whether the run has looked for losses and duplicates in the flow. */

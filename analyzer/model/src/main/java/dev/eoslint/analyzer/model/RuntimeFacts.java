@@ -22,7 +22,8 @@ public record RuntimeFacts(
     List<Configuration> configuration) {
 
   /** Nothing is stated. */
-  public static final RuntimeFacts NONE = new RuntimeFacts(List.of(), List.of(), List.of());
+  public static final RuntimeFacts NONE =
+      new RuntimeFacts(List.of(), List.of(), List.of(), List.of(), List.of());
 
   public RuntimeFacts {
     instances = List.copyOf(instances);
@@ -30,23 +31,6 @@ public record RuntimeFacts(
     transactionalTopics = List.copyOf(transactionalTopics);
     peers = List.copyOf(peers);
     configuration = List.copyOf(configuration);
-  }
-
-  /** Creates facts without configuration files. */
-  public RuntimeFacts(
-      List<Instances> instances,
-      List<Profile> activeProfiles,
-      List<ExternalTopic> transactionalTopics,
-      List<PeerEntry> peers) {
-    this(instances, activeProfiles, transactionalTopics, peers, List.of());
-  }
-
-  /** Creates facts without peers. */
-  public RuntimeFacts(
-      List<Instances> instances,
-      List<Profile> activeProfiles,
-      List<ExternalTopic> transactionalTopics) {
-    this(instances, activeProfiles, transactionalTopics, List.of());
   }
 
   /** Returns the same facts with other peers. */

@@ -29,14 +29,4 @@ public record Sending(
     offsetReads = List.copyOf(offsetReads);
     dependencies = List.copyOf(dependencies);
   }
-
-  /** Creates sends that nothing depends on. */
-  public Sending(
-      List<UnobservedSend> unchecked,
-      List<RepeatedSend> repeated,
-      List<AbandonedProducer> abandoned,
-      List<RedundantWait> redundantWaits,
-      List<OffsetRead> offsetReads) {
-    this(unchecked, repeated, abandoned, redundantWaits, offsetReads, List.of());
-  }
 }

@@ -23,14 +23,8 @@ public record Setting(
     boolean isLong,
     boolean overridable) {
 
-  /** Creates a setting that nothing from outside the sources is seen to be written over. */
-  public Setting(
-      String key, Value value, Site site, String spelling, boolean conditional, boolean isLong) {
-    this(key, value, site, spelling, conditional, isLong, false);
-  }
-
   /** Creates a setting that Kafka reads like a text. */
   public Setting(String key, Value value, Site site, String spelling, boolean conditional) {
-    this(key, value, site, spelling, conditional, false);
+    this(key, value, site, spelling, conditional, false, false);
   }
 }

@@ -152,7 +152,9 @@ public record SettingValue(Optional<String> text, Site site, Grounds caveats) {
                     reason,
                     remedy,
                     Grounds.GapKind.UNKNOWN_SETTING,
-                    ClassPathAdvice.NONE)
+                    ClassPathAdvice.NONE,
+                    List.of(),
+                    GapSubject.CODE)
                 .about(new GapSubject.Setting(key))));
   }
 

@@ -19,22 +19,6 @@ public record Suspect(
     Optional<EvidenceClass> evidence,
     Form form) {
 
-  /** Creates a suspect that is a call. */
-  public Suspect(
-      Site site,
-      Kind kind,
-      String name,
-      Outcome outcome,
-      String reason,
-      Optional<EvidenceClass> evidence) {
-    this(site, kind, name, outcome, reason, evidence, Form.CALL);
-  }
-
-  /** Creates a suspect without an evidence class. */
-  public Suspect(Site site, Kind kind, String name, Outcome outcome, String reason) {
-    this(site, kind, name, outcome, reason, Optional.empty());
-  }
-
   /** What makes the place suspect. Later releases may add more. */
   public enum Kind {
     /** A {@code catch} or a recovering operator. */

@@ -23,17 +23,6 @@ public record TransactionEnd(
     Proof proof,
     boolean calledAgain) {
 
-  /** Creates a transaction end whose method is not known to be called again. */
-  public TransactionEnd(
-      Outcome outcome,
-      Optional<Site> site,
-      Optional<ProducerState.Caught> caught,
-      boolean owned,
-      boolean livesOn,
-      Proof proof) {
-    this(outcome, site, caught, owned, livesOn, proof, false);
-  }
-
   /** Creates an end that was seen to happen. */
   public TransactionEnd(
       Outcome outcome,
@@ -41,7 +30,7 @@ public record TransactionEnd(
       Optional<ProducerState.Caught> caught,
       boolean owned,
       boolean livesOn) {
-    this(outcome, site, caught, owned, livesOn, Proof.COMPLETE);
+    this(outcome, site, caught, owned, livesOn, Proof.COMPLETE, false);
   }
 
   /** Returns this end with another proof. */

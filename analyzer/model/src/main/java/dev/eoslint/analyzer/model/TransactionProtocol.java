@@ -24,26 +24,6 @@ public record TransactionProtocol(
     List<ShortLivedProducer> shortLivedProducers,
     EvidentFacts evident) {
 
-  /** Creates a protocol to which the syntax adds nothing. */
-  public TransactionProtocol(
-      List<ProducerCall> calls,
-      List<ProducerState.Failed> unclosed,
-      List<TransactionalOffsets> offsets,
-      List<PollingFault> pollingFaults,
-      List<ConcurrentTransaction> concurrentTransactions,
-      ProtocolFaults faults,
-      List<ShortLivedProducer> shortLivedProducers) {
-    this(
-        calls,
-        unclosed,
-        offsets,
-        pollingFaults,
-        concurrentTransactions,
-        faults,
-        shortLivedProducers,
-        EvidentFacts.NONE);
-  }
-
   /** Copies the lists. */
   public TransactionProtocol {
     calls = List.copyOf(calls);

@@ -50,36 +50,6 @@ public record TransactionalIdentity(
     assumptions = List.copyOf(assumptions);
   }
 
-  /** Creates an identity in which all variables keep their defaults, or none. */
-  public TransactionalIdentity(Value value, Site site, boolean prefix, boolean keepsDefaults) {
-    this(
-        value,
-        site,
-        prefix,
-        keepsDefaults,
-        value.variables().stream()
-            .filter(any -> keepsDefaults)
-            .map(name -> new Assumption(name, Optional.empty()))
-            .toList());
-  }
-
-  /** Creates an identity whose placeholders, if it has any, are replaced. */
-  public TransactionalIdentity(
-      Value value, Site site, boolean prefix, boolean keepsDefaults, List<Assumption> assumptions) {
-    this(value, site, prefix, keepsDefaults, assumptions, false);
-  }
-
-  /** Creates an identity that no listener depends on for its fencing. */
-  public TransactionalIdentity(
-      Value value,
-      Site site,
-      boolean prefix,
-      boolean keepsDefaults,
-      List<Assumption> assumptions,
-      boolean unresolved) {
-    this(value, site, prefix, keepsDefaults, assumptions, unresolved, Fencing.BY_GROUP);
-  }
-
   /** Returns this identity with the fencing of its listeners. */
   public TransactionalIdentity with(Fencing ofListeners) {
     return new TransactionalIdentity(
@@ -88,7 +58,17 @@ public record TransactionalIdentity(
 
   /** Creates an identity whose variables, if it has any, may be set. */
   public TransactionalIdentity(Value value, Site site, boolean prefix) {
-    this(value, site, prefix, false);
+    this(
+        value,
+        site,
+        prefix,
+        false,
+        value.variables().stream()
+            .filter(any -> false)
+            .map(name -> new TransactionalIdentity.Assumption(name, Optional.empty()))
+            .toList(),
+        false,
+        TransactionalIdentity.Fencing.BY_GROUP);
   }
 
   /** Returns whether nothing in the repository overrides the default of {@code variable}. */

@@ -20,19 +20,8 @@ public record UnmanagedContainer(
     String fix,
     Explanation explanation) {
 
-  /** Creates a container of Spring. */
-  public UnmanagedContainer(
-      Optional<Site> factory, List<TransactionScope> ownTransactions, String fix) {
-    this(factory, ownTransactions, fix, Explanation.NONE);
-  }
-
   /** Copies the transactions. */
   public UnmanagedContainer {
     ownTransactions = List.copyOf(ownTransactions);
-  }
-
-  /** Creates a container without advice that is specific to its factory. */
-  public UnmanagedContainer(Optional<Site> factory, List<TransactionScope> ownTransactions) {
-    this(factory, ownTransactions, "Give the container a Kafka transaction manager");
   }
 }

@@ -24,17 +24,6 @@ public record UnreadCall(
     transactions = List.copyOf(transactions);
   }
 
-  /** Creates a call that is not made on a library's class. */
-  public UnreadCall(
-      Site site, String reason, String remedy, boolean inProcess, List<Site> transactions) {
-    this(site, reason, remedy, inProcess, transactions, Optional.empty());
-  }
-
-  /** Creates a call whose transaction is not known. */
-  public UnreadCall(Site site, String reason, String remedy, boolean inProcess) {
-    this(site, reason, remedy, inProcess, List.of());
-  }
-
   /** Returns the same call in the transactions that have these begins. */
   public UnreadCall in(List<Site> begins) {
     return new UnreadCall(site, reason, remedy, inProcess, begins, libraryClass);

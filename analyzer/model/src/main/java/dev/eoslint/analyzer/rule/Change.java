@@ -55,15 +55,5 @@ public sealed interface Change {
       String label,
       String service,
       String placeholder)
-      implements Change {
-    /** Appends the host name, in a form that every framework resolves, and a label. */
-    public AppendHostName(TransactionalIdentity identity, boolean byFramework, String label) {
-      this(identity, byFramework, label, "", "${HOSTNAME:local}");
-    }
-
-    /** Appends the host name alone. */
-    public AppendHostName(TransactionalIdentity identity, boolean byFramework) {
-      this(identity, byFramework, "");
-    }
-  }
+      implements Change {}
 }

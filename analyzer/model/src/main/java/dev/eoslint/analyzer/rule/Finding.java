@@ -65,130 +65,6 @@ public record Finding(
     circumstances = List.copyOf(circumstances);
   }
 
-  /** Creates a finding without a remedy. */
-  public Finding(
-      String rule,
-      Severity severity,
-      Confidence confidence,
-      String message,
-      Site site,
-      List<RelatedSite> related,
-      List<RelatedSite> path,
-      String why,
-      String fix,
-      Counterexample counterexample,
-      List<Finding> parts,
-      Optional<EvidenceClass> evidence,
-      boolean lowered,
-      List<Circumstance> circumstances) {
-    this(
-        rule,
-        severity,
-        confidence,
-        message,
-        site,
-        related,
-        path,
-        why,
-        fix,
-        counterexample,
-        parts,
-        evidence,
-        lowered,
-        circumstances,
-        Remedy.NONE);
-  }
-
-  /** Creates a finding without circumstances. */
-  public Finding(
-      String rule,
-      Severity severity,
-      Confidence confidence,
-      String message,
-      Site site,
-      List<RelatedSite> related,
-      List<RelatedSite> path,
-      String why,
-      String fix,
-      Counterexample run,
-      List<Finding> parts,
-      Optional<EvidenceClass> evidence,
-      boolean lowered) {
-    this(
-        rule,
-        severity,
-        confidence,
-        message,
-        site,
-        related,
-        path,
-        why,
-        fix,
-        run,
-        parts,
-        evidence,
-        lowered,
-        List.of());
-  }
-
-  /** Creates a finding without an evidence class. */
-  public Finding(
-      String rule,
-      Severity severity,
-      Confidence confidence,
-      String message,
-      Site site,
-      List<RelatedSite> related,
-      List<RelatedSite> path,
-      String why,
-      String fix,
-      Counterexample run,
-      List<Finding> parts) {
-    this(
-        rule,
-        severity,
-        confidence,
-        message,
-        site,
-        related,
-        path,
-        why,
-        fix,
-        run,
-        parts,
-        Optional.empty(),
-        false);
-  }
-
-  /** Creates a finding that stands for no others. */
-  public Finding(
-      String rule,
-      Severity severity,
-      Confidence confidence,
-      String message,
-      Site site,
-      List<RelatedSite> related,
-      List<RelatedSite> path,
-      String why,
-      String fix,
-      Counterexample run) {
-    this(rule, severity, confidence, message, site, related, path, why, fix, run, List.of());
-  }
-
-  /** Creates a finding without a counterexample. */
-  public Finding(
-      String rule,
-      Severity severity,
-      Confidence confidence,
-      String message,
-      Site site,
-      List<RelatedSite> related,
-      List<RelatedSite> path,
-      String why,
-      String fix) {
-    this(rule, severity, confidence, message, site, related, path, why, fix, Counterexample.NONE);
-  }
-
   /** Creates a finding without {@code why} and {@code fix}. */
   public Finding(
       String rule,
@@ -198,7 +74,22 @@ public record Finding(
       Site site,
       List<RelatedSite> related,
       List<RelatedSite> path) {
-    this(rule, severity, confidence, message, site, related, path, "", "");
+    this(
+        rule,
+        severity,
+        confidence,
+        message,
+        site,
+        related,
+        path,
+        "",
+        "",
+        Counterexample.NONE,
+        List.of(),
+        Optional.empty(),
+        false,
+        List.of(),
+        Remedy.NONE);
   }
 
   /** Returns the severity that it has in a strict run. */

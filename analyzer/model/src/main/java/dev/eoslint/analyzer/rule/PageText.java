@@ -6,7 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
 /** The Markdown page of a rule. Most runs show none, so it is read when somebody asks for it. */
-public sealed interface PageText {
+public interface PageText {
 
   /**
    * Returns the whole page, with line feeds as line ends.
@@ -15,13 +15,6 @@ public sealed interface PageText {
    * @throws UncheckedIOException when it cannot be read
    */
   String text();
-
-  /**
-   * A page that is already there.
-   *
-   * @param text the whole page, with line feeds as line ends
-   */
-  record Given(String text) implements PageText {}
 
   /**
    * A page on the class path, in UTF-8.

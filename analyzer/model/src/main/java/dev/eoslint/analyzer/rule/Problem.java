@@ -64,209 +64,26 @@ public record Problem(
     choices = List.copyOf(choices);
   }
 
-  /** Creates a problem without a remedy. */
-  public Problem(
-      Site site,
-      String message,
-      List<RelatedSite> related,
-      List<RelatedSite> path,
-      Optional<Severity> severity,
-      Optional<Confidence> confidence,
-      String why,
-      String fix,
-      Optional<FixIntent> intent,
-      Counterexample counterexample,
-      Optional<Mitigation> mitigation,
-      List<Object> causes,
-      Optional<EvidenceClass> evidence,
-      Optional<Proof> proof,
-      List<Circumstance> circumstances) {
-    this(
-        site,
-        message,
-        related,
-        path,
-        severity,
-        confidence,
-        why,
-        fix,
-        intent,
-        counterexample,
-        mitigation,
-        causes,
-        evidence,
-        proof,
-        circumstances,
-        Remedy.NONE);
-  }
-
-  /** Creates a problem whose path is not in doubt. */
-  public Problem(
-      Site site,
-      String message,
-      List<RelatedSite> related,
-      List<RelatedSite> path,
-      Optional<Severity> severity,
-      Optional<Confidence> confidence,
-      String why,
-      String fix,
-      Optional<FixIntent> intent,
-      Counterexample counterexample,
-      Optional<Mitigation> mitigation,
-      List<Object> causes,
-      Optional<EvidenceClass> evidence,
-      Optional<Proof> proof,
-      List<Circumstance> circumstances,
-      Remedy remedy) {
-    this(
-        site,
-        message,
-        related,
-        path,
-        severity,
-        confidence,
-        why,
-        fix,
-        intent,
-        counterexample,
-        mitigation,
-        causes,
-        evidence,
-        proof,
-        circumstances,
-        remedy,
-        List.of());
-  }
-
-  /** Creates a problem without a proof. */
-  public Problem(
-      Site site,
-      String message,
-      List<RelatedSite> related,
-      List<RelatedSite> path,
-      Optional<Severity> severity,
-      Optional<Confidence> confidence,
-      String why,
-      String fix,
-      Optional<FixIntent> intent,
-      Counterexample counterexample,
-      Optional<Mitigation> mitigation,
-      List<Object> causes,
-      Optional<EvidenceClass> evidence) {
-    this(
-        site,
-        message,
-        related,
-        path,
-        severity,
-        confidence,
-        why,
-        fix,
-        intent,
-        counterexample,
-        mitigation,
-        causes,
-        evidence,
-        Optional.empty(),
-        List.of());
-  }
-
-  /** Creates a problem that shares no cause with others. */
-  public Problem(
-      Site site,
-      String message,
-      List<RelatedSite> related,
-      List<RelatedSite> path,
-      Optional<Severity> severity,
-      Optional<Confidence> confidence,
-      String why,
-      String fix,
-      Optional<FixIntent> intent,
-      Counterexample counterexample,
-      Optional<Mitigation> mitigation) {
-    this(
-        site,
-        message,
-        related,
-        path,
-        severity,
-        confidence,
-        why,
-        fix,
-        intent,
-        counterexample,
-        mitigation,
-        List.of(),
-        Optional.empty());
-  }
-
-  /** Creates a problem without a mitigation. */
-  public Problem(
-      Site site,
-      String message,
-      List<RelatedSite> related,
-      List<RelatedSite> path,
-      Optional<Severity> severity,
-      Optional<Confidence> confidence,
-      String why,
-      String fix,
-      Optional<FixIntent> intent,
-      Counterexample counterexample) {
-    this(
-        site,
-        message,
-        related,
-        path,
-        severity,
-        confidence,
-        why,
-        fix,
-        intent,
-        counterexample,
-        Optional.empty());
-  }
-
-  /** Creates a problem without a counterexample. */
-  public Problem(
-      Site site,
-      String message,
-      List<RelatedSite> related,
-      List<RelatedSite> path,
-      Optional<Severity> severity,
-      Optional<Confidence> confidence,
-      String why,
-      String fix,
-      Optional<FixIntent> intent) {
-    this(site, message, related, path, severity, confidence, why, fix, intent, Counterexample.NONE);
-  }
-
-  /** Creates a problem without an automatic fix. */
-  public Problem(
-      Site site,
-      String message,
-      List<RelatedSite> related,
-      List<RelatedSite> path,
-      Optional<Severity> severity,
-      Optional<Confidence> confidence,
-      String why,
-      String fix) {
-    this(site, message, related, path, severity, confidence, why, fix, Optional.empty());
-  }
-
-  /** Creates a problem without {@code why} and {@code fix}. */
-  public Problem(
-      Site site,
-      String message,
-      List<RelatedSite> related,
-      List<RelatedSite> path,
-      Optional<Severity> severity,
-      Optional<Confidence> confidence) {
-    this(site, message, related, path, severity, confidence, "", "");
-  }
-
   /** Returns a problem without related places, with the rule's own severity and confidence. */
   public static Problem at(Site site, String message) {
-    return new Problem(site, message, List.of(), List.of(), Optional.empty(), Optional.empty());
+    return new Problem(
+        site,
+        message,
+        List.of(),
+        List.of(),
+        Optional.empty(),
+        Optional.empty(),
+        "",
+        "",
+        Optional.empty(),
+        Counterexample.NONE,
+        Optional.empty(),
+        List.of(),
+        Optional.empty(),
+        Optional.empty(),
+        List.of(),
+        Remedy.NONE,
+        List.of());
   }
 
   /** Returns this problem with one more related place; a place already named is not repeated. */

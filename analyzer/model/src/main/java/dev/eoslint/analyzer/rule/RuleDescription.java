@@ -41,33 +41,6 @@ public record RuleDescription(
     otherSeverities = Collections.unmodifiableMap(new LinkedHashMap<>(otherSeverities));
   }
 
-  /** Describes a rule whose findings all have one severity. */
-  public RuleDescription(
-      String name,
-      String title,
-      String since,
-      Severity severity,
-      Confidence confidence,
-      String kafkaVersions,
-      List<String> tags,
-      PageText page,
-      boolean fixable) {
-    this(name, title, since, severity, confidence, kafkaVersions, tags, page, fixable, Map.of());
-  }
-
-  /** Describes a rule without automatic fixes. */
-  public RuleDescription(
-      String name,
-      String title,
-      String since,
-      Severity severity,
-      Confidence confidence,
-      String kafkaVersions,
-      List<String> tags,
-      PageText page) {
-    this(name, title, since, severity, confidence, kafkaVersions, tags, page, false);
-  }
-
   /**
    * Reads the {@link RuleInfo} of {@code type}. Its page is {@code <name>.md}, which lies in {@code
    * pageFolder} on the class path of {@code type}.

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.kotlin;
 import dev.eoslint.analyzer.knowledge.names.Folders;
 import dev.eoslint.analyzer.kotlin.ClassFolders.ClassFile;
 import dev.eoslint.analyzer.library.kotlin.Translation;
+import dev.eoslint.analyzer.model.ClassPathAdvice;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.project.Project;
@@ -244,7 +245,9 @@ public final class CompiledKotlin {
                   + " changed since the last build, and Kotlin is checked from its compiled classes.",
               COMPILE,
               List.of(),
-              true));
+              true,
+              ClassPathAdvice.NONE,
+              /* headline= */ false));
     }
     byJavaPath.forEach(
         (path, type) -> {

@@ -60,19 +60,6 @@ public record CheckedItem(
     findings = List.copyOf(findings);
   }
 
-  /** Creates an item without a remedy. */
-  public CheckedItem(
-      MainCheck check,
-      Site site,
-      Outcome outcome,
-      String reason,
-      String step,
-      boolean setAside,
-      List<Finding> findings,
-      Optional<PassGrounds> grounds) {
-    this(check, site, outcome, reason, step, setAside, findings, grounds, Remedy.NONE);
-  }
-
   /** Creates an item that has not passed. */
   public CheckedItem(
       MainCheck check,
@@ -82,7 +69,7 @@ public record CheckedItem(
       String step,
       boolean setAside,
       List<Finding> findings) {
-    this(check, site, outcome, reason, step, setAside, findings, Optional.empty());
+    this(check, site, outcome, reason, step, setAside, findings, Optional.empty(), Remedy.NONE);
   }
 
   /** Returns the unread class, file or variable that leaves it undecided, if there is one. */

@@ -29,7 +29,8 @@ record Items(MainCheck check) {
         "",
         false,
         List.of(),
-        Optional.of(grounds));
+        Optional.of(grounds),
+        Remedy.NONE);
   }
 
   CheckedItem notApplicable(Site site, String reason) {

@@ -98,7 +98,8 @@ record DatabaseHazards(Trace trace, Producers producers) {
         Optional.of(callback),
         SplitWrite.Order.DATABASE_FIRST,
         false,
-        send.frame().path());
+        send.frame().path(),
+        Explanation.NONE);
   }
 
   private boolean mayRecordOutcome(TracedStep send) {

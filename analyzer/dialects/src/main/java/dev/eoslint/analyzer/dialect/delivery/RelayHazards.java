@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.facts.TracedStep;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.DeliveryHazard.SplitWrite;
+import dev.eoslint.analyzer.model.Explanation;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -77,6 +78,7 @@ record RelayHazards(Trace trace) {
         Optional.empty(),
         order,
         false,
-        send.frame().path());
+        send.frame().path(),
+        Explanation.NONE);
   }
 }

@@ -164,7 +164,10 @@ public final class EvidentDialect implements Dialect {
                     facts.see(
                         AssumedPipeline.class,
                         model ->
-                            new AssumedPipeline(model.consumer(consumer), span.call().site())));
+                            new AssumedPipeline(
+                                model.consumer(consumer),
+                                span.call().site(),
+                                /* mayBeUnused= */ false)));
       }
     }
 

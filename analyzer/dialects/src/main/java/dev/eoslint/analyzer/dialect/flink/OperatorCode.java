@@ -16,6 +16,7 @@ import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.TargetChoice;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.ArrayList;
@@ -88,7 +89,8 @@ final class OperatorCode {
 
   /** Each run has a path of its own, or it would pass for a repetition of an earlier one. */
   private Frame newTask(Site site, Invocation operator) {
-    return onTaskManager(operator).via(new CallStep(site, "task " + ++tasks));
+    return onTaskManager(operator)
+        .via(new CallStep(site, "task " + ++tasks, TargetChoice.ONLY, Optional.empty()));
   }
 
   private static Frame onTaskManager(Invocation call) {

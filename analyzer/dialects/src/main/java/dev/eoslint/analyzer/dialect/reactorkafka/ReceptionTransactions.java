@@ -55,7 +55,8 @@ record ReceptionTransactions(Reception reception, FactCollector facts, JavaProje
                         Explanation.of(
                             "The chain goes on with the next records after abort(), and the receiver does not seek back.",
                             "The next transaction commits past the aborted records, so they are lost.",
-                            "Pass the error on with abort().then(Mono.error(error)), and resubscribe with retryWhen()."))));
+                            "Pass the error on with abort().then(Mono.error(error)), and resubscribe with retryWhen()."),
+                        /* afterCommit= */ false)));
   }
 
   /**

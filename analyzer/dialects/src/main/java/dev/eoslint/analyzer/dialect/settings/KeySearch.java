@@ -177,7 +177,11 @@ final class KeySearch {
         .see(
             AssumedSettings.class,
             model ->
-                new AssumedSettings(consumer.creation(), model.consumer(source), Optional.of(key)));
+                new AssumedSettings(
+                    consumer.creation(),
+                    model.consumer(source),
+                    Optional.of(key),
+                    Optional.empty()));
   }
 
   /**

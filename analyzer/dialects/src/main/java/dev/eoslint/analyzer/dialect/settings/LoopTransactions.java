@@ -65,7 +65,9 @@ final class LoopTransactions implements LibrarySemantics {
       if (!shown.contains(begin) && !shown.contains(each.consumer().creation())) {
         facts.see(
             AssumedPipeline.class,
-            model -> new AssumedPipeline(model.consumer(each.consumer()), begin));
+            model ->
+                new AssumedPipeline(
+                    model.consumer(each.consumer()), begin, /* mayBeUnused= */ false));
       }
     }
   }

@@ -26,7 +26,8 @@ class DeclaredClientTest {
           Set.of("cancel"),
           Set.of("status"),
           Set.of(),
-          OptionalInt.of(1));
+          OptionalInt.of(1),
+          Set.of());
 
   private static final DeclaredClient LEDGER =
       new DeclaredClient(
@@ -36,7 +37,8 @@ class DeclaredClientTest {
           Set.of(),
           Set.of(),
           Set.of("firstTime"),
-          OptionalInt.empty());
+          OptionalInt.empty(),
+          Set.of());
 
   @TempDir private Path folder;
 
@@ -129,6 +131,13 @@ class DeclaredClientTest {
 
   private static DeclaredClient repeating(String type, String method) {
     return new DeclaredClient(
-        type, EffectKind.SQL, Set.of(), Set.of(method), Set.of(), Set.of(), OptionalInt.empty());
+        type,
+        EffectKind.SQL,
+        Set.of(),
+        Set.of(method),
+        Set.of(),
+        Set.of(),
+        OptionalInt.empty(),
+        Set.of());
   }
 }

@@ -58,6 +58,7 @@ final class GeneratedDeployments {
                     replicas.site(),
                     Integer.parseInt(replicas.value().strip()),
                     Deployment.Names.UNKNOWN,
-                    Optional.of(part)));
+                    Optional.of(part),
+                    /* exact= */ true));
   }
 }

@@ -51,7 +51,8 @@ public record StatedDeployments(List<RuntimeFacts.Instances> stated, Modules mod
                                 count.site(),
                                 count.count(),
                                 Deployment.Names.UNKNOWN,
-                                Optional.of(part))));
+                                Optional.of(part),
+                                /* exact= */ true)));
   }
 
   /** A library runs as often as its users do, unless it is named itself. */

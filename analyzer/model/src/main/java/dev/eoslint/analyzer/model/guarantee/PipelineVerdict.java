@@ -51,27 +51,6 @@ public record PipelineVerdict(
     extent = List.copyOf(extent);
   }
 
-  /** Creates the verdict of a pipeline in which no transaction is seen. */
-  public PipelineVerdict(
-      String id,
-      String name,
-      Flow.Kind kind,
-      String framework,
-      String module,
-      Site site,
-      List<Topic> inputs,
-      List<OutputVerdict> outputs,
-      List<EffectVerdict> effects,
-      Verdict verdict,
-      List<Advice> advice,
-      List<Promise> promises,
-      List<Site> extent,
-      Optional<String> peer) {
-    this(
-        id, name, kind, framework, module, site, inputs, outputs, effects, verdict, advice,
-        promises, extent, peer, false);
-  }
-
   /** Creates the verdict of a pipeline of this repository. */
   public PipelineVerdict(
       String id,
@@ -101,7 +80,8 @@ public record PipelineVerdict(
         advice,
         promises,
         extent,
-        Optional.empty());
+        Optional.empty(),
+        false);
   }
 
   /** Returns whether the run has searched it. If not, all its verdicts are {@code unknown}. */

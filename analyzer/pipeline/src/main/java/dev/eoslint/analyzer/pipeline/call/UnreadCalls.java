@@ -97,7 +97,8 @@ public final class UnreadCalls {
               "The function given to '%s' %s.".formatted(call.method(), obstacle.predicate()),
               obstacle.remedy(),
               /* inProcess= */ false,
-              KafkaTransactions.beginsAround(call.state(), call.frame())));
+              KafkaTransactions.beginsAround(call.state(), call.frame()),
+              Optional.empty()));
     }
   }
 
@@ -139,7 +140,13 @@ public final class UnreadCalls {
   private Optional<UnreadCall> callOf(Grounds.Gap gap) {
     return gap.kind() == Grounds.GapKind.ANALYSIS_LIMIT && gap.site().library().isEmpty()
         ? Optional.of(
-            new UnreadCall(gap.site(), gap.reason(), gap.remedy(), /* inProcess= */ false))
+            new UnreadCall(
+                gap.site(),
+                gap.reason(),
+                gap.remedy(),
+                /* inProcess= */ false,
+                List.of(),
+                Optional.empty()))
         : Optional.ofNullable(outside.get(gap.site()));
   }
 

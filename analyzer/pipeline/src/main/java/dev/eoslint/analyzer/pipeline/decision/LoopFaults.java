@@ -39,7 +39,8 @@ record LoopFaults(FlowCode code, PollLoop loop, Search search) {
               violation.site(),
               violation.other(),
               loop.poll().frame().path(),
-              closes ? CLOSED : Explanation.NONE));
+              closes ? CLOSED : Explanation.NONE,
+              /* afterCommit= */ false));
     } else if (code.isTransactional()) {
       return commitOutsideLoop(violation).or(() -> earlyExit(violation));
     }
@@ -94,6 +95,7 @@ record LoopFaults(FlowCode code, PollLoop loop, Search search) {
             AheadOffsets.Kind.LOOP_LEFT_EARLY,
             violation.site(),
             overRecords.get(),
-            offsets.get().frame().path()));
+            offsets.get().frame().path(),
+            Explanation.NONE));
   }
 }

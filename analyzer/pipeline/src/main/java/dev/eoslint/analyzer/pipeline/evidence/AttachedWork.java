@@ -41,7 +41,8 @@ public record AttachedWork(FlowCode code, FactCollector facts) {
               attached.work().get() + " may run in a transaction, and was not followed.",
               "Check that it is safe to repeat, and suppress 'not-checked' there.",
               /* inProcess= */ false,
-              begins));
+              begins,
+              Optional.empty()));
     }
   }
 

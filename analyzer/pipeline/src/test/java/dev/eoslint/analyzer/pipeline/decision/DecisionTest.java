@@ -6,20 +6,19 @@ import static dev.eoslint.analyzer.pipeline.Sample.loop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
-import dev.eoslint.analyzer.model.DeliveryHazard.SwallowedFailure;
 import dev.eoslint.analyzer.model.FailureHandler;
+import dev.eoslint.analyzer.model.HarmContext;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Suspect;
 import dev.eoslint.analyzer.pipeline.Sample;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Each loss is stated once, and the released types of the model show the same loss. */
+/** Each loss is stated once. */
 final class DecisionTest {
 
   private static final String STORE = "store(order);";
@@ -27,7 +26,7 @@ final class DecisionTest {
   @TempDir private Path folder;
 
   @Test
-  void swallowedFailureOfAListenerIsOneHarmWithItsView() {
+  void swallowedFailureOfAListenerIsOneHarm() {
     KafkaApplication application = listener(caught(STORE, "")).analyze(folder);
 
     List<ProvenHarm> harms = application.hazards(ProvenHarm.class).toList();
@@ -36,10 +35,6 @@ final class DecisionTest {
     assertThat(harm.context()).contains(FailureHandler.CATCH);
     assertThat(harm.counterexample().steps()).isNotEmpty();
     assertThat(harm.explanation().fix()).isPresent();
-    assertThat(application.hazards(SwallowedFailure.class))
-        .containsExactly(
-            new SwallowedFailure(
-                harm.site(), SwallowedFailure.Means.CATCH, harm.work(), false, harm.explanation()));
   }
 
   @ParameterizedTest
@@ -47,27 +42,19 @@ final class DecisionTest {
       delimiter = '|',
       textBlock =
           """
-      ack.acknowledge(); store(order);                                        | EarlyAcknowledgment
-      pool.execute(() -> store(order)); ack.acknowledge();                    | HandOff
-      producer.send(new ProducerRecord<>("out", order)); ack.acknowledge();   | UnconfirmedSend
-      try { store(order); } finally { ack.acknowledge(); }                    | SwallowedFailure
+      ack.acknowledge(); store(order);                                        | EARLY_COMMIT
+      pool.execute(() -> store(order)); ack.acknowledge();                    | HAND_OFF
+      producer.send(new ProducerRecord<>("out", order)); ack.acknowledge();   | UNCONFIRMED_SEND
+      try { store(order); } finally { ack.acknowledge(); }                    | SWALLOWED
       """)
-  void eachLossOfAListenerFillsItsView(String body, String view) {
+  void eachLossOfAListenerIsOneHarm(String body, ProvenHarm.Kind kind) {
     Sample sample =
         listener(body + " // here").replacing("String order)", "String order, Acknowledgment ack)");
 
     assertThat(sample.analyze(folder).hazards())
         .filteredOn(hazard -> sample.isMarked(hazard.site()))
-        .map(hazard -> hazard.getClass().getSimpleName())
-        .containsExactly(view, "ProvenHarm");
-  }
-
-  @Test
-  void eachHandlerHasAReleasedName() {
-    assertThat(
-            Stream.of(FailureHandler.values())
-                .map(handler -> SwallowedFailure.Means.valueOf(handler.name())))
-        .containsExactly(SwallowedFailure.Means.values());
+        .map(hazard -> ((ProvenHarm) hazard).kind())
+        .containsExactly(kind);
   }
 
   @Test
@@ -129,9 +116,18 @@ final class DecisionTest {
       }
       """);
 
-    assertThat(sample.analyze(folder).plainConsuming().loops())
+    KafkaApplication application = sample.analyze(folder);
+    List<HarmContext.Loop> handingOver =
+        application
+            .hazards(ProvenHarm.class)
+            .filter(harm -> harm.kind() == ProvenHarm.Kind.HAND_OFF)
+            .flatMap(harm -> harm.context(HarmContext.Loop.class).stream())
+            .toList();
+    assertThat(application.plainConsuming().loops())
         .hasSize(2)
         .allMatch(
-            loop -> loop.handOvers().isEmpty() != sample.isMarked(loop.consumer().creation()));
+            loop ->
+                handingOver.stream().anyMatch(it -> it.isAt(loop.poll(), loop.consumer()))
+                    == sample.isMarked(loop.consumer().creation()));
   }
 }

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.eoslint.analyzer.dialect.kafka.KafkaCode;
 import dev.eoslint.analyzer.model.ConsumerCommit;
 import dev.eoslint.analyzer.model.ConsumerLoop;
+import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
+import dev.eoslint.analyzer.model.HarmContext;
 import dev.eoslint.analyzer.model.PlainConsuming;
 import dev.eoslint.analyzer.pipeline.Sample;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,31 +42,48 @@ final class PlainLoopsTest {
     return code.application().plainConsuming().plainLoops();
   }
 
-  private List<String> earlyCommits(String statements) {
-    KafkaCode code = loop(statements);
-    return loops(code).stream()
-        .flatMap(loop -> loop.earlyCommits().stream())
-        .map(early -> code.line(early.commit()) + (early.betweenRecords() ? " between" : ""))
+  /** Describes the harms of one kind in the plain loops of the code. */
+  private static List<String> harms(
+      KafkaCode code,
+      ProvenHarm.Kind kind,
+      BiFunction<ProvenHarm, HarmContext.Loop, String> description) {
+    List<ConsumerLoop> loops = loops(code);
+    return code.application()
+        .hazards(ProvenHarm.class)
+        .filter(harm -> harm.kind() == kind)
+        .flatMap(
+            harm ->
+                harm
+                    .context(HarmContext.Loop.class)
+                    .filter(
+                        context ->
+                            loops.stream()
+                                .anyMatch(loop -> context.isAt(loop.poll(), loop.consumer())))
+                    .map(context -> description.apply(harm, context))
+                    .stream())
         .distinct()
         .toList();
+  }
+
+  private List<String> earlyCommits(String statements) {
+    KafkaCode code = loop(statements);
+    return harms(
+        code,
+        ProvenHarm.Kind.EARLY_COMMIT,
+        (harm, loop) -> code.line(harm.site()) + (loop.betweenRecords() ? " between" : ""));
   }
 
   private List<String> skippedFailures(String statements) {
     KafkaCode code = loop(statements);
-    return loops(code).stream()
-        .flatMap(loop -> loop.skippedFailures().stream())
-        .map(failure -> failure.commit().map(code::line).orElse("polls on"))
-        .distinct()
-        .toList();
+    return harms(
+        code,
+        ProvenHarm.Kind.SWALLOWED,
+        (harm, loop) -> loop.commit().map(code::line).orElse("polls on"));
   }
 
   private List<String> handOvers(String statements) {
     KafkaCode code = loop(statements);
-    return loops(code).stream()
-        .flatMap(loop -> loop.handOvers().stream())
-        .map(handOver -> code.line(handOver.call()))
-        .distinct()
-        .toList();
+    return harms(code, ProvenHarm.Kind.HAND_OFF, (harm, loop) -> code.line(harm.site()));
   }
 
   private static String forEach(String statements) {

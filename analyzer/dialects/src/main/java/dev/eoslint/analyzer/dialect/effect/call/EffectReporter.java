@@ -106,7 +106,8 @@ public final class EffectReporter implements CallObserver {
                             .formatted(draft.call().orElseGet(() -> callOf(invocation))),
                         "Check that it is safe to repeat, and suppress 'not-checked' there.",
                         /* inProcess= */ false,
-                        begins)));
+                        begins,
+                        Optional.empty())));
   }
 
   /** Notes that a call now stands for the effect of the publisher that it is made on. */

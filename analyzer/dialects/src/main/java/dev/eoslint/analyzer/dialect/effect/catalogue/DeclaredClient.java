@@ -59,18 +59,6 @@ public record DeclaredClient(
     keys = Set.copyOf(keys);
   }
 
-  /** Creates a declaration without named keys. */
-  public DeclaredClient(
-      String type,
-      EffectKind kind,
-      Set<String> adds,
-      Set<String> repeats,
-      Set<String> reads,
-      Set<String> remembers,
-      OptionalInt key) {
-    this(type, kind, adds, repeats, reads, remembers, key, Set.of());
-  }
-
   /** A simple name stands for each type of that name. */
   public boolean describes(String qualifiedName) {
     return qualifiedName.equals(type) || Words.afterLastDot(qualifiedName).equals(type);

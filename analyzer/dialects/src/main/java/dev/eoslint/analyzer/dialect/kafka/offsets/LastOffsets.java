@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.model.AheadOffsets;
+import dev.eoslint.analyzer.model.Explanation;
 import dev.eoslint.analyzer.model.PollingFault;
 import dev.eoslint.analyzer.model.Site;
 import java.util.stream.Stream;
@@ -51,7 +52,8 @@ public final class LastOffsets {
                 AheadOffsets.Kind.RECORDS_SKIPPED,
                 skipping.creation(),
                 invocation.site(),
-                invocation.frame().path()));
+                invocation.frame().path(),
+                Explanation.NONE));
       }
     }
   }

@@ -87,7 +87,8 @@ public record TransactionCalls(FactCollector facts) {
                     open.caught(),
                     false,
                     true,
-                    sightings.of(open).proof()));
+                    sightings.of(open).proof(),
+                    /* calledAgain= */ false));
       }
     }
   }

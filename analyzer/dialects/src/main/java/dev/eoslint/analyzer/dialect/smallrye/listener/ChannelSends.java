@@ -71,6 +71,7 @@ public record ChannelSends(FactCollector facts) {
                                 + " record."),
                     Optional.of(
                             "This assumes that no annotation or interceptor of the method begins one.")
-                        .filter(any -> wrapped)));
+                        .filter(any -> wrapped),
+                    /* unreadSettings= */ false));
   }
 }

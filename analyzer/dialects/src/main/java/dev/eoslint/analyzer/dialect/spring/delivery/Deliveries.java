@@ -23,6 +23,7 @@ import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.DeliveryHazard.ContainerDefault.Behavior;
+import dev.eoslint.analyzer.model.Explanation;
 import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Site;
@@ -255,7 +256,8 @@ public final class Deliveries {
                 mode.name(),
                 mode.isManual(),
                 mode.setting(),
-                !container.configuredByBoot()));
+                !container.configuredByBoot(),
+                Explanation.NONE));
   }
 
   /**
