@@ -19,7 +19,7 @@ record Compensations(List<RetryContext.Compensation> all) {
   static Compensations of(KafkaApplication application) {
     return new Compensations(
         application.flows().stream()
-            .flatMap(flow -> flow.review().retries().compensations().stream())
+            .flatMap(flow -> flow.retries().compensations().stream())
             .toList());
   }
 

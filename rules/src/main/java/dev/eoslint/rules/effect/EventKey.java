@@ -18,7 +18,7 @@ import java.util.Optional;
 record EventKey(Optional<Flow> flow, boolean ofRecord) {
 
   FixContext context() {
-    return flow.map(known -> known.review().retries().code()).orElse(FixContext.NONE);
+    return flow.map(known -> known.fixContext()).orElse(FixContext.NONE);
   }
 
   /** Returns what the key identifies, as a noun. */

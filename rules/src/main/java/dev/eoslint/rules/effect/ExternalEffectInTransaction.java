@@ -74,7 +74,7 @@ public final class ExternalEffectInTransaction implements Rule, ListenerAdviser 
             .flatMap(each -> each.effects().stream())
             .map(Effect::site)
             .collect(Collectors.toSet());
-    for (EvidentTransaction transaction : application.protocol().evident().transactions()) {
+    for (EvidentTransaction transaction : application.evidentTransactions()) {
       transaction.effects().stream()
           .filter(effect -> !followed.contains(effect.site()))
           .flatMap(

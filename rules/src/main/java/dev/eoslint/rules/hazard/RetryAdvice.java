@@ -13,8 +13,7 @@ import java.util.stream.Stream;
 /** Words the loss of a record where the {@link RetryContext} makes the usual advice wrong. */
 public record RetryAdvice(List<RetryContext> contexts) {
   public static RetryAdvice of(KafkaApplication application) {
-    return new RetryAdvice(
-        application.flows().stream().map(flow -> flow.review().retries()).toList());
+    return new RetryAdvice(application.flows().stream().map(flow -> flow.retries()).toList());
   }
 
   /** Returns the framework's words for a swallowed failure, with the fix of {@link #inLoop}. */

@@ -57,8 +57,7 @@ final class TransactionalInputs {
             .filter(send -> TopicNames.of(send.topic()).isEmpty())
             .toList();
     this.sources =
-        application.protocol().evident().topics().stream()
-            .collect(Collectors.groupingBy(TopicSource::user));
+        application.topicSources().stream().collect(Collectors.groupingBy(TopicSource::user));
     this.plain = Topics.writtenOnlyPlainly(application);
   }
 

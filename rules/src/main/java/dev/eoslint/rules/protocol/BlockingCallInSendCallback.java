@@ -31,7 +31,7 @@ public final class BlockingCallInSendCallback implements Rule {
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
-    return application.protocol().faults().callbackCalls().stream()
+    return application.protocol().callbackCalls().stream()
         .map(BlockingCallInSendCallback::problem)
         .toList();
   }

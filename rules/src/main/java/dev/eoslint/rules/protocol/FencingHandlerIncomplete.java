@@ -37,7 +37,7 @@ public final class FencingHandlerIncomplete implements Rule {
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
-    return application.protocol().faults().swallowedFencings().stream()
+    return application.protocol().swallowedFencings().stream()
         .filter(fencing -> application.versions().at(fencing.abort()).isMinorOrLater(TWO_ERRORS))
         .map(fencing -> problem(fencing).withProof(proofOfReuse(fencing, application)))
         .toList();

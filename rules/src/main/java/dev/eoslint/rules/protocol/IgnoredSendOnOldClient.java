@@ -36,7 +36,7 @@ public final class IgnoredSendOnOldClient implements Rule {
   @Override
   public List<Problem> judge(KafkaApplication application) {
     List<Problem> problems = new ArrayList<>();
-    for (UncheckedSend send : application.protocol().faults().uncheckedSends()) {
+    for (UncheckedSend send : application.protocol().uncheckedSends()) {
       application
           .versions()
           .shownAt(send.site())

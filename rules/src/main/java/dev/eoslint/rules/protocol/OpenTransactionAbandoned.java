@@ -32,7 +32,7 @@ public final class OpenTransactionAbandoned implements Rule {
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
-    return application.protocol().faults().abandoned().stream()
+    return application.protocol().abandoned().stream()
         .map(OpenTransactionAbandoned::problem)
         .toList();
   }

@@ -40,7 +40,7 @@ public record SettingRemoval(Setting setting, KafkaApplication application) {
 
   /** Returns the name of a file that reads the entry, beside the framework. */
   public Optional<String> reader() {
-    return application.protocol().evident().neededProperties().stream()
+    return application.neededProperties().stream()
         .filter(property -> property.site().equals(setting.site()))
         .map(NeededProperty::reader)
         .findFirst()

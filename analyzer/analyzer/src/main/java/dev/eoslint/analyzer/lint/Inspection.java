@@ -83,6 +83,6 @@ public record Inspection(
             .sorted(Comparator.comparing(UsedGuess::site))
             .toList(),
         settings,
-        flows.stream().map(flow -> flow.review().retries().code()).distinct().toList());
+        flows.stream().map(flow -> flow.fixContext()).distinct().toList());
   }
 }

@@ -373,7 +373,7 @@ record ClientEvidence(Flow flow, Surroundings surroundings) {
     if (!old) {
       return Grounds.NONE;
     }
-    return application.protocol().faults().uncheckedSends().stream()
+    return application.protocol().uncheckedSends().stream()
             .anyMatch(send -> send.site().equals(output.site()))
         ? Grounds.broken(
             Harm.LOSS,

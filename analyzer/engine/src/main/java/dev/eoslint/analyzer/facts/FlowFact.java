@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.model.Claim;
 import dev.eoslint.analyzer.model.DeadBranch;
 import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.FixContext;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.FlowTrait;
 import dev.eoslint.analyzer.model.Grounds;
@@ -51,6 +52,7 @@ public final class FlowFact implements Frame.Processing {
   private final Set<UsedGuess> guesses = new LinkedHashSet<>();
   private final Set<FlowTrait> unsearched = EnumSet.noneOf(FlowTrait.class);
   private RetryContext retries = RetryContext.NONE;
+  private FixContext fixContext = FixContext.NONE;
   private Optional<Flow.PlugIn> plugIn = Optional.empty();
 
   /** A {@link Flow.Output} whose producer has not been assembled into the model yet. */
@@ -265,6 +267,18 @@ public final class FlowFact implements Frame.Processing {
     retries = context;
   }
 
+  public RetryContext retries() {
+    return retries;
+  }
+
+  public void fixesIn(FixContext context) {
+    fixContext = context;
+  }
+
+  public FixContext fixContext() {
+    return fixContext;
+  }
+
   public Review review() {
     return new Review(
         List.copyOf(walked),
@@ -273,7 +287,6 @@ public final class FlowFact implements Frame.Processing {
         guesses.stream()
             .sorted(Comparator.comparing(UsedGuess::site).thenComparing(UsedGuess::id))
             .toList(),
-        unsearched,
-        retries);
+        unsearched);
   }
 }

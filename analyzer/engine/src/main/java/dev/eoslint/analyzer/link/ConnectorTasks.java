@@ -78,7 +78,9 @@ final class ConnectorTasks {
         task.transactionPerRecord(),
         both(connector.reached(), task.reached()),
         connector.plugIn(),
-        task.review());
+        task.review(),
+        task.retries(),
+        task.fixContext());
   }
 
   private static <T> List<T> both(List<T> first, List<T> second) {

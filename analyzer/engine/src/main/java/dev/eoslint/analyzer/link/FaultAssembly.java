@@ -7,29 +7,22 @@ import dev.eoslint.analyzer.facts.ProducerCallFact;
 import dev.eoslint.analyzer.model.AbandonedTransaction;
 import dev.eoslint.analyzer.model.AbandonedTransaction.Means;
 import dev.eoslint.analyzer.model.ApplicationModule;
-import dev.eoslint.analyzer.model.CallbackCall;
 import dev.eoslint.analyzer.model.ProducerCall;
-import dev.eoslint.analyzer.model.ProtocolFaults;
 import dev.eoslint.analyzer.model.Site;
-import dev.eoslint.analyzer.model.SwallowedFencing;
-import dev.eoslint.analyzer.model.UncheckedSend;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Turns the faults that the dialects saw into those of the model. */
+/** Finds the producers that are given up with an open transaction. */
 record FaultAssembly(FactCollector facts, Attribution modules) {
 
-  ProtocolFaults faults() {
-    return new ProtocolFaults(
-        facts.seen(CallbackCall.class),
-        Stream.concat(facts.seen(AbandonedFact.class).stream(), unclosed())
-            .flatMap(fact -> abandoned(fact).stream())
-            .toList(),
-        facts.seen(UncheckedSend.class),
-        facts.seen(SwallowedFencing.class));
+  List<AbandonedTransaction> abandoned() {
+    return Stream.concat(facts.seen(AbandonedFact.class).stream(), unclosed())
+        .flatMap(fact -> abandoned(fact).stream())
+        .toList();
   }
 
   /** What is given up at one place needs not be said of its creation as well. */

@@ -22,7 +22,6 @@ import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.Deployment;
 import dev.eoslint.analyzer.model.DroppingHandler;
 import dev.eoslint.analyzer.model.EntityChange;
-import dev.eoslint.analyzer.model.EvidentFacts;
 import dev.eoslint.analyzer.model.EvidentTransaction;
 import dev.eoslint.analyzer.model.ExternalTopic;
 import dev.eoslint.analyzer.model.Flow;
@@ -38,7 +37,6 @@ import dev.eoslint.analyzer.model.PollingFault;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.ProducerCall;
 import dev.eoslint.analyzer.model.ProducerState;
-import dev.eoslint.analyzer.model.ProtocolFaults;
 import dev.eoslint.analyzer.model.RedundantWait;
 import dev.eoslint.analyzer.model.RepeatedSend;
 import dev.eoslint.analyzer.model.ReplyContainer;
@@ -61,6 +59,7 @@ import dev.eoslint.analyzer.model.TopologyOutput;
 import dev.eoslint.analyzer.model.TopologyStep;
 import dev.eoslint.analyzer.model.TransactionProtocol;
 import dev.eoslint.analyzer.model.TransactionScope;
+import dev.eoslint.analyzer.model.TransactionWork;
 import dev.eoslint.analyzer.model.TransactionalOffsets;
 import dev.eoslint.analyzer.model.UncheckedSend;
 import dev.eoslint.analyzer.model.UnobservedSend;
@@ -110,6 +109,12 @@ public final class Linker {
         externalTopics,
         ConnectorTasks.join(parts.merge(KafkaApplication::flows, Flow::entry)),
         parts.merge(KafkaApplication::jobs, CheckpointedJob::site),
+        parts.merge(KafkaApplication::evidentTransactions, EvidentTransaction::site),
+        transactionWork(parts.map(KafkaApplication::transactionWork)),
+        parts.merge(KafkaApplication::constantIds, ConstantId::site),
+        parts.merge(KafkaApplication::topicSources, TopicSource::user),
+        parts.merge(KafkaApplication::unreadInputs, UnreadInput::place),
+        parts.merge(KafkaApplication::neededProperties, NeededProperty::site),
         Peers.NONE);
   }
 
@@ -132,27 +137,20 @@ public final class Linker {
         parts.merge(TransactionProtocol::offsets, TransactionalOffsets::site),
         parts.merge(TransactionProtocol::pollingFaults, PollingFault::site),
         parts.merge(TransactionProtocol::concurrentTransactions, ConcurrentTransaction::begin),
-        faults(parts.map(TransactionProtocol::faults)),
-        parts.merge(TransactionProtocol::shortLivedProducers, ShortLivedProducer::creation),
-        new EvidentFacts(
-            parts.merge(each -> each.evident().transactions(), EvidentTransaction::site),
-            parts.merge(each -> each.evident().topics(), TopicSource::user),
-            parts.merge(each -> each.evident().unreadCalls(), UnreadCall::site),
-            parts.merge(each -> each.evident().constantIds(), ConstantId::site),
-            parts.merge(each -> each.evident().switchedOff(), SwitchedOffCall::site),
-            parts.merge(each -> each.evident().senderEffects(), SenderEffect::transaction),
-            parts.merge(each -> each.evident().senderCalls(), SenderCall::site),
-            parts.merge(each -> each.evident().entityChanges(), EntityChange::site),
-            parts.merge(each -> each.evident().unreadInputs(), UnreadInput::place),
-            parts.merge(each -> each.evident().neededProperties(), NeededProperty::site)));
+        parts.merge(TransactionProtocol::callbackCalls, CallbackCall::site),
+        parts.merge(TransactionProtocol::abandoned, AbandonedTransaction::site),
+        parts.merge(TransactionProtocol::uncheckedSends, UncheckedSend::site),
+        parts.merge(TransactionProtocol::swallowedFencings, SwallowedFencing::abort),
+        parts.merge(TransactionProtocol::shortLivedProducers, ShortLivedProducer::creation));
   }
 
-  private static ProtocolFaults faults(Parts<ProtocolFaults> parts) {
-    return new ProtocolFaults(
-        parts.merge(ProtocolFaults::callbackCalls, CallbackCall::site),
-        parts.merge(ProtocolFaults::abandoned, AbandonedTransaction::site),
-        parts.merge(ProtocolFaults::uncheckedSends, UncheckedSend::site),
-        parts.merge(ProtocolFaults::swallowedFencings, SwallowedFencing::abort));
+  private static TransactionWork transactionWork(Parts<TransactionWork> parts) {
+    return new TransactionWork(
+        parts.merge(TransactionWork::unreadCalls, UnreadCall::site),
+        parts.merge(TransactionWork::switchedOffCalls, SwitchedOffCall::site),
+        parts.merge(TransactionWork::senderEffects, SenderEffect::transaction),
+        parts.merge(TransactionWork::senderCalls, SenderCall::site),
+        parts.merge(TransactionWork::entityChanges, EntityChange::site));
   }
 
   private static ConsumerProtocol consuming(Parts<ConsumerProtocol> parts) {

@@ -20,6 +20,7 @@ import dev.eoslint.analyzer.model.AheadOffsets;
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.AssumedPipeline;
 import dev.eoslint.analyzer.model.AssumedSettings;
+import dev.eoslint.analyzer.model.CallbackCall;
 import dev.eoslint.analyzer.model.CheckpointedJob;
 import dev.eoslint.analyzer.model.CollectedBatch;
 import dev.eoslint.analyzer.model.ConcurrentTransaction;
@@ -32,7 +33,6 @@ import dev.eoslint.analyzer.model.CreatedTopic;
 import dev.eoslint.analyzer.model.DeliveryDependency;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.EntityChange;
-import dev.eoslint.analyzer.model.EvidentFacts;
 import dev.eoslint.analyzer.model.EvidentTransaction;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.GroupCall;
@@ -59,13 +59,16 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.SpanningTransaction;
 import dev.eoslint.analyzer.model.StreamsApplication;
 import dev.eoslint.analyzer.model.StreamsUse;
+import dev.eoslint.analyzer.model.SwallowedFencing;
 import dev.eoslint.analyzer.model.SwitchedOffCall;
 import dev.eoslint.analyzer.model.TopicSource;
 import dev.eoslint.analyzer.model.TopologyOutput;
 import dev.eoslint.analyzer.model.TopologyStep;
 import dev.eoslint.analyzer.model.TransactionProtocol;
 import dev.eoslint.analyzer.model.TransactionScope;
+import dev.eoslint.analyzer.model.TransactionWork;
 import dev.eoslint.analyzer.model.TransactionalOffsets;
+import dev.eoslint.analyzer.model.UncheckedSend;
 import dev.eoslint.analyzer.model.UnmanagedContainer;
 import dev.eoslint.analyzer.model.UnobservedSend;
 import dev.eoslint.analyzer.model.UnreadCall;
@@ -133,6 +136,17 @@ public final class ModelAssembly {
             .filter(ModelAssembly::isOfApplication)
             .toList(),
         facts.seen(CheckpointedJob.class),
+        facts.seen(EvidentTransaction.class),
+        new TransactionWork(
+            facts.seen(UnreadCall.class),
+            facts.seen(SwitchedOffCall.class),
+            facts.seen(SenderEffect.class),
+            facts.seen(SenderCall.class),
+            facts.seen(EntityChange.class)),
+        facts.seen(ConstantId.class),
+        facts.seen(TopicSource.class),
+        facts.seen(UnreadInput.class),
+        facts.seen(NeededProperty.class),
         Peers.NONE);
   }
 
@@ -189,7 +203,9 @@ public final class ModelAssembly {
         fact.transactionPerRecord(),
         fact.reached(),
         fact.plugIn(),
-        fact.review());
+        fact.review(),
+        fact.retries(),
+        fact.fixContext());
   }
 
   private Flow.Output sent(FlowFact.Output seen) {
@@ -270,19 +286,11 @@ public final class ModelAssembly {
         facts.seen(OffsetsFact.class).stream().map(this::offsets).toList(),
         facts.pollingFaults(),
         facts.seen(ConcurrentTransaction.class),
-        new FaultAssembly(facts, modules).faults(),
-        facts.seen(ShortLivedProducer.class),
-        new EvidentFacts(
-            facts.seen(EvidentTransaction.class),
-            facts.seen(TopicSource.class),
-            facts.seen(UnreadCall.class),
-            facts.seen(ConstantId.class),
-            facts.seen(SwitchedOffCall.class),
-            facts.seen(SenderEffect.class),
-            facts.seen(SenderCall.class),
-            facts.seen(EntityChange.class),
-            facts.seen(UnreadInput.class),
-            facts.seen(NeededProperty.class)));
+        facts.seen(CallbackCall.class),
+        new FaultAssembly(facts, modules).abandoned(),
+        facts.seen(UncheckedSend.class),
+        facts.seen(SwallowedFencing.class),
+        facts.seen(ShortLivedProducer.class));
   }
 
   private ProducerCall call(ProducerCallFact seen) {

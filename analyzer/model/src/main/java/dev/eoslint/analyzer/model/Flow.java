@@ -22,6 +22,8 @@ import java.util.stream.Stream;
  * @param reached the methods and lambdas that it runs
  * @param plugIn what joins a connector of Kafka Connect and the project's own task for it
  * @param review the places where it could lose or repeat a record, with their outcomes
+ * @param retries what a fix that makes it retry has to allow for
+ * @param fixContext what the code of a fix can use
  */
 public record Flow(
     Site entry,
@@ -37,7 +39,9 @@ public record Flow(
     Optional<Site> transactionPerRecord,
     List<Site> reached,
     Optional<PlugIn> plugIn,
-    Review review) {
+    Review review,
+    RetryContext retries,
+    FixContext fixContext) {
 
   /** Copies the lists. */
   public Flow {

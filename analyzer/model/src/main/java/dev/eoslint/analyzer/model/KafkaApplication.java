@@ -37,6 +37,13 @@ import java.util.stream.Stream;
  * @param flows the ways of records with the evidence for their verdicts, in the order of the
  *     entries
  * @param jobs the jobs that commit their output at checkpoints, in the order of their sites
+ * @param evidentTransactions the transactions that the syntax shows, whether or not the interpreter
+ *     could follow them
+ * @param transactionWork what else happens in and beside transactions
+ * @param constantIds the statements that give a producer a constant transactional id
+ * @param topicSources where the names of unknown topics come from
+ * @param unreadInputs what places depend on, and the analysis could not read
+ * @param neededProperties the properties of a framework that the code also reads
  * @param peers what the maps of other repositories say
  */
 public record KafkaApplication(
@@ -63,6 +70,12 @@ public record KafkaApplication(
     List<ExternalTopic> externalTopics,
     List<Flow> flows,
     List<CheckpointedJob> jobs,
+    List<EvidentTransaction> evidentTransactions,
+    TransactionWork transactionWork,
+    List<ConstantId> constantIds,
+    List<TopicSource> topicSources,
+    List<UnreadInput> unreadInputs,
+    List<NeededProperty> neededProperties,
     Peers peers) {
 
   /** Copies the lists. */
@@ -83,6 +96,11 @@ public record KafkaApplication(
     externalTopics = List.copyOf(externalTopics);
     flows = List.copyOf(flows);
     jobs = List.copyOf(jobs);
+    evidentTransactions = List.copyOf(evidentTransactions);
+    constantIds = List.copyOf(constantIds);
+    topicSources = List.copyOf(topicSources);
+    unreadInputs = List.copyOf(unreadInputs);
+    neededProperties = List.copyOf(neededProperties);
   }
 
   /** Returns this application among other peers. */
@@ -111,6 +129,12 @@ public record KafkaApplication(
         externalTopics,
         flows,
         jobs,
+        evidentTransactions,
+        transactionWork,
+        constantIds,
+        topicSources,
+        unreadInputs,
+        neededProperties,
         others);
   }
 

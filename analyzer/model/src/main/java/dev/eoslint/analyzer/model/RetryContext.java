@@ -4,21 +4,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the advice on the retries of a flow has to allow for.
+ * What a fix that makes a flow retry has to allow for.
  *
  * @param compensations the requests that a catch block may undo
  * @param handlersInLoops the catch blocks in a loop whose earlier rounds a retry would repeat
  * @param removals for each lookup that finds nothing in a retry, the call that has removed its
  *     entry
- * @param code what the code of a fix can use
  */
 public record RetryContext(
-    List<Compensation> compensations,
-    List<Site> handlersInLoops,
-    Map<Site, Site> removals,
-    FixContext code) {
-  public static final RetryContext NONE =
-      new RetryContext(List.of(), List.of(), Map.of(), FixContext.NONE);
+    List<Compensation> compensations, List<Site> handlersInLoops, Map<Site, Site> removals) {
+  public static final RetryContext NONE = new RetryContext(List.of(), List.of(), Map.of());
 
   /**
    * A request, and another to the same client that a catch block around it makes before it

@@ -11,19 +11,13 @@ import java.util.Set;
  * @param deadBranches the code with work that it is taken never to run
  * @param guesses what it has guessed from names, in the order of their sites
  * @param unsearched the traits of a flow that the run did not search; empty if it did
- * @param retries what the advice on its retries has to allow for
  */
 public record Review(
     List<Site> code,
     List<Suspect> suspects,
     List<DeadBranch> deadBranches,
     List<UsedGuess> guesses,
-    Set<FlowTrait> unsearched,
-    RetryContext retries) {
-
-  /** That of a flow without code. */
-  public static final Review NONE =
-      new Review(List.of(), List.of(), List.of(), List.of(), Set.of(), RetryContext.NONE);
+    Set<FlowTrait> unsearched) {
 
   /** Copies the lists. */
   public Review {

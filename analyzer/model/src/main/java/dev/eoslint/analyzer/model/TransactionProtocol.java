@@ -10,9 +10,11 @@ import java.util.List;
  * @param offsets the offsets that are sent to transactions
  * @param pollingFaults what poll loops do wrong with positions and offsets
  * @param concurrentTransactions transactions that several threads begin on one producer
- * @param faults calls that the protocol allows and that go wrong all the same
+ * @param callbackCalls calls inside of callbacks that wait for the thread that runs them
+ * @param abandoned places that give up a producer with an open transaction
+ * @param uncheckedSends sends whose result nothing looks at before the commit
+ * @param swallowedFencings failed aborts of fenced producers that nobody learns of
  * @param shortLivedProducers producers that are created anew for each poll or request
- * @param evident what the syntax alone shows
  */
 public record TransactionProtocol(
     List<ProducerCall> calls,
@@ -20,9 +22,11 @@ public record TransactionProtocol(
     List<TransactionalOffsets> offsets,
     List<PollingFault> pollingFaults,
     List<ConcurrentTransaction> concurrentTransactions,
-    ProtocolFaults faults,
-    List<ShortLivedProducer> shortLivedProducers,
-    EvidentFacts evident) {
+    List<CallbackCall> callbackCalls,
+    List<AbandonedTransaction> abandoned,
+    List<UncheckedSend> uncheckedSends,
+    List<SwallowedFencing> swallowedFencings,
+    List<ShortLivedProducer> shortLivedProducers) {
 
   /** Copies the lists. */
   public TransactionProtocol {
@@ -31,6 +35,10 @@ public record TransactionProtocol(
     offsets = List.copyOf(offsets);
     pollingFaults = List.copyOf(pollingFaults);
     concurrentTransactions = List.copyOf(concurrentTransactions);
+    callbackCalls = List.copyOf(callbackCalls);
+    abandoned = List.copyOf(abandoned);
+    uncheckedSends = List.copyOf(uncheckedSends);
+    swallowedFencings = List.copyOf(swallowedFencings);
     shortLivedProducers = List.copyOf(shortLivedProducers);
   }
 
@@ -42,26 +50,5 @@ public record TransactionProtocol(
   /** Returns the polling faults of one kind. */
   public List<PollingFault> pollingFaults(PollingFault.Kind kind) {
     return pollingFaults.stream().filter(fault -> fault.kind() == kind).toList();
-  }
-
-  /** Returns the ways on which the same call, over the same calls, can meet an open transaction. */
-  public List<ProducerCall> inTransaction(ProducerCall call) {
-    return calls.stream()
-        .filter(other -> other.site().equals(call.site()) && other.path().equals(call.path()))
-        .filter(other -> !other.before(ProducerState.InTransaction.class).isEmpty())
-        .toList();
-  }
-
-  /**
-   * Returns whether a condition may keep a call from being made until a later round of its loop,
-   * when an earlier one has begun a transaction.
-   */
-  public boolean mayWaitForBegin(ProducerCall call) {
-    boolean beforeAny =
-        call.before(ProducerState.Ready.class).stream()
-            .allMatch(ready -> ready.by() == ProducerCall.Kind.INITIALISE);
-    return call.conditional()
-        && inTransaction(call).stream()
-            .anyMatch(later -> beforeAny || later.before().containsAll(call.before()));
   }
 }

@@ -16,7 +16,7 @@ public final class TransactionalWrites {
   public TransactionalWrites(KafkaApplication application) {
     this.application = application;
     this.evident =
-        application.protocol().evident().transactions().stream()
+        application.evidentTransactions().stream()
             .flatMap(each -> each.sends().stream())
             .collect(Collectors.toSet());
     this.plain =

@@ -2,7 +2,6 @@ package dev.eoslint.analyzer.lint.account;
 
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.EntityChange;
-import dev.eoslint.analyzer.model.EvidentFacts;
 import dev.eoslint.analyzer.model.EvidentTransaction;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
@@ -35,25 +34,24 @@ final class EffectItems {
     this.application = application;
     this.findings = findings;
     this.calls = new CallItems(findings, new Objections(application));
-    this.unread = new UnreadItems(application.protocol().evident().unreadCalls());
+    this.unread = new UnreadItems(application.transactionWork().unreadCalls());
   }
 
   Stream<CheckedItem> all() {
-    EvidentFacts evident = application.protocol().evident();
     Map<Site, List<Effect>> byBegin = TransactionEffects.byBegin(application);
     Set<Site> run =
-        evident.transactions().stream()
+        application.evidentTransactions().stream()
             .filter(each -> each.reach() == EvidentTransaction.Reach.RUN)
             .map(EvidentTransaction::site)
             .collect(Collectors.toSet());
     List<CheckedItem> notRun =
-        evident.transactions().stream()
+        application.evidentTransactions().stream()
             .filter(each -> !run.contains(each.site()) && !each.forwards())
             .map(EffectItems::ofUnreached)
             .toList();
     notRun.forEach(item -> byBegin.remove(item.site(), List.of()));
     List<SenderEffect> rolledBack =
-        evident.senderEffects().stream()
+        application.transactionWork().senderEffects().stream()
             .filter(
                 each ->
                     each.inDatabaseTransaction()
@@ -65,7 +63,8 @@ final class EffectItems {
     List<CheckedItem> divergent = gapsOf(Grounds.GapKind.DIVERGENT_RETRY).toList();
     return Stream.of(
             notRun.stream(),
-            evident.switchedOff().stream().map(EffectItems::ofSwitchedOff),
+            application.transactionWork().switchedOffCalls().stream()
+                .map(EffectItems::ofSwitchedOff),
             partial.all(),
             rolledBack.stream()
                 .map(SenderEffect::effect)
@@ -95,7 +94,7 @@ final class EffectItems {
    */
   Stream<CheckedItem> of(Site begin, List<Effect> effects) {
     Optional<EntityChange> change =
-        application.protocol().evident().entityChanges().stream()
+        application.transactionWork().entityChanges().stream()
             .filter(each -> each.transactions().contains(begin))
             .min(Comparator.comparing(EntityChange::repeatable));
     if (!effects.isEmpty()) {

@@ -116,7 +116,7 @@ public final class ListenerPlaces {
     TransactionEffects.byBegin(read.application()).values().stream()
         .flatMap(List::stream)
         .forEach(effect -> work.putIfAbsent(CallItems.inOwnCode(effect), workOf(effect)));
-    read.application().protocol().evident().entityChanges().stream()
+    read.application().transactionWork().entityChanges().stream()
         .map(EntityChange::site)
         .forEach(change -> work.putIfAbsent(change, Work.DATABASE_WRITE));
     return work;
@@ -136,8 +136,7 @@ public final class ListenerPlaces {
                             .computeIfAbsent(CallItems.inOwnCode(effect), first -> new HashSet<>())
                             .add(begin)));
     read.application()
-        .protocol()
-        .evident()
+        .transactionWork()
         .unreadCalls()
         .forEach(
             call ->

@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.lint.account;
 
 import dev.eoslint.analyzer.model.Action;
-import dev.eoslint.analyzer.model.EvidentFacts;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.KafkaApplication;
@@ -59,8 +58,7 @@ record LoneSends(KafkaApplication application, MainFindings findings) {
             application.transactions().stream()
                 .flatMap(each -> each.actions().stream())
                 .map(Action::site),
-            application.protocol().evident().transactions().stream()
-                .flatMap(each -> each.sends().stream()),
+            application.evidentTransactions().stream().flatMap(each -> each.sends().stream()),
             application.protocol().calls(ProducerCall.Kind.SEND).stream()
                 .filter(send -> !send.before(ProducerState.InTransaction.class).isEmpty())
                 .map(ProducerCall::site))
@@ -69,17 +67,18 @@ record LoneSends(KafkaApplication application, MainFindings findings) {
   }
 
   private Set<Site> judgedCalls(Set<Site> placed) {
-    EvidentFacts evident = application.protocol().evident();
     Set<Site> judged = new HashSet<>(placed);
-    evident.transactions().forEach(each -> each.effects().forEach(it -> judged.add(it.site())));
-    evident.senderEffects().forEach(each -> judged.add(each.effect().site()));
+    application
+        .evidentTransactions()
+        .forEach(each -> each.effects().forEach(it -> judged.add(it.site())));
+    application.transactionWork().senderEffects().forEach(each -> judged.add(each.effect().site()));
     return judged;
   }
 
   /** Returns whether a flow may change another system at a call that is not {@code judged}. */
   private boolean mayChangeMore(Flow flow, Set<Site> judged) {
     if (flow.origin().kind() == Flow.Kind.PRODUCER) {
-      return application.protocol().evident().senderCalls().stream()
+      return application.transactionWork().senderCalls().stream()
           .anyMatch(call -> call.flow().equals(flow.entry()) && !judged.contains(call.site()));
     }
     return !flow.review().isSearched()

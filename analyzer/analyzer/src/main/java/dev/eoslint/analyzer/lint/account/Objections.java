@@ -28,8 +28,7 @@ final class Objections {
 
   Objections(KafkaApplication application) {
     application
-        .protocol()
-        .evident()
+        .transactionWork()
         .senderEffects()
         .forEach(each -> ofSenders.add(each.effect().site()));
     application.flows().stream().filter(flow -> flow.review().isSearched()).forEach(this::add);

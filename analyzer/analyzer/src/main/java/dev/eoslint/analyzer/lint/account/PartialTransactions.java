@@ -22,7 +22,7 @@ record PartialTransactions(KafkaApplication application, MainFindings findings) 
    */
   Stream<Site> pieces() {
     Set<Site> committed = committed();
-    return application.protocol().evident().transactions().stream()
+    return application.evidentTransactions().stream()
         .filter(each -> each.bySend() || (each.leftOpen() && !committed.contains(each.site())))
         .map(EvidentTransaction::site);
   }
@@ -42,7 +42,7 @@ record PartialTransactions(KafkaApplication application, MainFindings findings) 
             .collect(Collectors.toSet());
     Set<Site> committed = committed();
 
-    return application.protocol().evident().transactions().stream()
+    return application.evidentTransactions().stream()
         .filter(
             each ->
                 each.leftOpen()

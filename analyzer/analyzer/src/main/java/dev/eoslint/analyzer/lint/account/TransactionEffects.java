@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.lint.account;
 
 import dev.eoslint.analyzer.model.Effect;
-import dev.eoslint.analyzer.model.EvidentFacts;
 import dev.eoslint.analyzer.model.EvidentTransaction;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.KafkaApplication;
@@ -23,12 +22,11 @@ final class TransactionEffects {
     Map<Site, List<Effect>> byBegin = new TreeMap<>();
     Function<Site, List<Effect>> at =
         begin -> byBegin.computeIfAbsent(begin, first -> new ArrayList<>());
-    EvidentFacts evident = application.protocol().evident();
     application.transactions().forEach(each -> at.apply(each.begin()).addAll(each.effects()));
-    evident.transactions().stream()
+    application.evidentTransactions().stream()
         .filter(each -> each.reach() == EvidentTransaction.Reach.RUN || !each.effects().isEmpty())
         .forEach(each -> at.apply(each.site()).addAll(each.effects()));
-    evident.senderEffects().stream()
+    application.transactionWork().senderEffects().stream()
         .filter(each -> !each.inDatabaseTransaction())
         .forEach(each -> at.apply(each.transaction()).add(each.effect()));
     Set<Site> placed =

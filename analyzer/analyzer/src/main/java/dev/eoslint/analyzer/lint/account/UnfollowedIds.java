@@ -61,7 +61,7 @@ record UnfollowedIds(
             .flatMap(each -> each.identities().stream())
             .flatMap(id -> Stream.concat(Stream.of(id.site()), id.value().origins().stream()))
             .toList();
-    return read.application().protocol().evident().constantIds().stream()
+    return read.application().constantIds().stream()
         .map(ConstantId::site)
         .filter(
             site ->
@@ -121,7 +121,7 @@ record UnfollowedIds(
                         each.producer().stream()
                             .allMatch(producer -> producer.identities().isEmpty()))
                 .map(TransactionScope::begin),
-            read.application().protocol().evident().transactions().stream()
+            read.application().evidentTransactions().stream()
                 .filter(each -> each.reach() == EvidentTransaction.Reach.RUN)
                 .map(EvidentTransaction::site))
         .filter(begin -> !withId.contains(moduleOf(begin)))

@@ -18,7 +18,7 @@ record UnreadInputs(ReadApplication read) {
   /** Returns those that the project's own files name. */
   List<UnreadInput> all() {
     return Stream.of(
-            read.application().protocol().evident().unreadInputs().stream(),
+            read.application().unreadInputs().stream(),
             calledClasses(),
             methods(),
             files(),
@@ -30,7 +30,7 @@ record UnreadInputs(ReadApplication read) {
   }
 
   private Stream<UnreadInput> calledClasses() {
-    return read.application().protocol().evident().unreadCalls().stream()
+    return read.application().transactionWork().unreadCalls().stream()
         .filter(call -> !call.inProcess())
         .flatMap(
             call ->

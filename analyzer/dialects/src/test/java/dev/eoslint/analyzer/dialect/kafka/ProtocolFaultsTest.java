@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.analyzer.model.AbandonedTransaction.Means;
 import dev.eoslint.analyzer.model.CallbackCall;
-import dev.eoslint.analyzer.model.ProtocolFaults;
+import dev.eoslint.analyzer.model.TransactionProtocol;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Nested;
@@ -23,8 +23,8 @@ final class ProtocolFaultsTest {
         folder, "producer.initTransactions();\n" + statements.replace("SEND", SEND));
   }
 
-  private ProtocolFaults faults(String statements) {
-    return main(statements).protocol().faults();
+  private TransactionProtocol faults(String statements) {
+    return main(statements).protocol();
   }
 
   @Nested

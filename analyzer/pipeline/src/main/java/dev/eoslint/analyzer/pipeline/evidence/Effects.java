@@ -37,7 +37,8 @@ public record Effects(FlowCode code, Search search, FlowFacts flows, StoreSetup 
 
   public void addTo(FlowFact flow) {
     if (!code.onlyProduces()) {
-      flow.retriesIn(new RetrySurvey(code, search).find(new FixSurvey(code, stores).find()));
+      flow.fixesIn(new FixSurvey(code, stores).find());
+      flow.retriesIn(new RetrySurvey(code, search).find());
     }
     if (code.isTransactional()) {
       new LateMarks(code, search).addTo(flows);

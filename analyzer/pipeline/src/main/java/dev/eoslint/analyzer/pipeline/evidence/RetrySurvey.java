@@ -7,7 +7,6 @@ import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Effect;
-import dev.eoslint.analyzer.model.FixContext;
 import dev.eoslint.analyzer.model.RetryContext;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.pipeline.program.Accesses;
@@ -30,7 +29,7 @@ record RetrySurvey(FlowCode code, Search search) {
     }
   }
 
-  RetryContext find(FixContext names) {
+  RetryContext find() {
     List<Call> adding =
         code.events(event -> event.what() instanceof Event.Judged)
             .flatMap(
@@ -50,8 +49,7 @@ record RetrySurvey(FlowCode code, Search search) {
             .flatMap(RetrySurvey::handlersInLoop)
             .distinct()
             .toList(),
-        removals(),
-        names);
+        removals());
   }
 
   private static Stream<RetryContext.Compensation> compensationsOf(Call request, List<Call> all) {
