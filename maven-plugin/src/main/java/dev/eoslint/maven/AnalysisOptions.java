@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.RuleSelection;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Severity;
+import java.io.Serializable;
 import java.util.List;
 import java.util.Optional;
 
@@ -40,7 +41,8 @@ record AnalysisOptions(
     Optional<Severity> minimumSeverity,
     List<String> configuration,
     Optional<Boolean> failOnUnchecked,
-    Optional<Boolean> failOnStaleBaseline) {
+    Optional<Boolean> failOnStaleBaseline)
+    implements Serializable {
 
   /** Copies the lists. */
   AnalysisOptions {

@@ -1,5 +1,6 @@
 package dev.eoslint.maven;
 
+import java.io.Serializable;
 import java.nio.file.Path;
 
 /**
@@ -11,7 +12,8 @@ import java.nio.file.Path;
  * @param kind what it is to this build
  * @param awaitsKotlin whether it has Kotlin code that this build has not compiled so far
  */
-record BuildModule(String id, Path folder, Role role, Kind kind, boolean awaitsKotlin) {
+record BuildModule(String id, Path folder, Role role, Kind kind, boolean awaitsKotlin)
+    implements Serializable {
 
   /** What a module is to the build. */
   enum Kind {

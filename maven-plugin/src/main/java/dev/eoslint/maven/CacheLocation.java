@@ -2,6 +2,7 @@ package dev.eoslint.maven;
 
 import dev.eoslint.analyzer.source.path.Disk;
 import dev.eoslint.reports.cache.ResultCache;
+import java.io.Serializable;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +13,7 @@ import java.util.Optional;
  * @param folder empty if results are not kept
  * @param pluginJars the plugin with the dependencies that it has in this build
  */
-record CacheLocation(Optional<Path> folder, List<Path> pluginJars) {
+record CacheLocation(Optional<Path> folder, List<Path> pluginJars) implements Serializable {
 
   static final CacheLocation OFF = new CacheLocation(Optional.empty(), List.of());
 

@@ -2,12 +2,13 @@ package dev.eoslint.maven;
 
 import dev.eoslint.reports.cache.CachedRun;
 import dev.eoslint.reports.cache.ResultCache;
+import java.io.Serializable;
 import java.nio.file.Path;
 import org.apache.maven.plugin.MojoExecutionException;
 
 /** What Maven gives to the analysis of a build, besides the jars. It is the key of the result. */
-record CheckInputs(
-    Reactor reactor, Path startFolder, AnalysisOptions options, String mavenVersion) {
+record CheckInputs(Reactor reactor, Path startFolder, AnalysisOptions options, String mavenVersion)
+    implements Serializable {
 
   /**
    * Reads the settings and fetches the jars. The settings are cached on their own: they decide

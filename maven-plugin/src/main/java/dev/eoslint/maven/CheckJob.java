@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.source.path.FileNames;
 import dev.eoslint.reports.RunProgress;
 import dev.eoslint.reports.cache.CachedRun;
 import dev.eoslint.reports.cache.ResultCache;
+import java.io.Serializable;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +22,8 @@ record CheckJob(
     CheckInputs inputs,
     GoalSettings settings,
     List<ResolvedModule> modules,
-    Optional<Path> libraryCache) {
+    Optional<Path> libraryCache)
+    implements Serializable {
 
   CachedRun runIn(ResultCache cache) {
     return inputs.runIn(cache, classPaths());

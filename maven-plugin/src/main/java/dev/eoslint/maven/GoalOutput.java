@@ -7,6 +7,7 @@ import dev.eoslint.reports.ReportFormat;
 import dev.eoslint.reports.ReportOptions;
 import dev.eoslint.reports.cache.Transcript;
 import java.io.IOException;
+import java.io.Serializable;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.apache.maven.plugin.MojoExecutionException;
@@ -16,7 +17,7 @@ import org.apache.maven.plugin.MojoFailureException;
  * Something that the goal logs, writes or fails with. Each is a record of all that it depends on
  * besides the analysis, and so is its own name in the result cache.
  */
-sealed interface GoalOutput {
+sealed interface GoalOutput extends Serializable {
 
   void render(BuildAnalysis analysis, Transcript to) throws IOException, MojoExecutionException;
 

@@ -3,9 +3,11 @@ package dev.eoslint.maven;
 import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.reports.cache.Transcript;
+import java.io.Serializable;
 
 /** The settings that the goal needs before it can look for an earlier result. */
-record GoalSettings(FailingLevel failOn, boolean failOnGaps, boolean readLibraries) {
+record GoalSettings(FailingLevel failOn, boolean failOnGaps, boolean readLibraries)
+    implements Serializable {
 
   static GoalSettings of(LintSettings settings) {
     return new GoalSettings(settings.failOn(), settings.failOnGaps(), settings.libraries().read());

@@ -2,6 +2,7 @@ package dev.eoslint.maven;
 
 import dev.eoslint.reports.cache.Transcript;
 import java.io.IOException;
+import java.io.Serializable;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -20,13 +21,13 @@ final class Messages {
    *
    * @param early whether the build goes on meanwhile, and so may change what is read
    */
-  record Order(CheckJob job, CacheLocation cache, boolean early) {}
+  record Order(CheckJob job, CacheLocation cache, boolean early) implements Serializable {}
 
   /** The progress of the analysis, as text for Maven's log. */
-  record Status(String text) {}
+  record Status(String text) implements Serializable {}
 
   /** Waits for an early analysis, and asks whether its result still holds. */
-  record Collect() {}
+  record Collect() implements Serializable {}
 
   /**
    * Answers {@link Collect}.
@@ -34,11 +35,11 @@ final class Messages {
    * @param analyzed false if there was no need, since the cache had the result
    * @param changed a file or folder that has changed since it was read
    */
-  record Collected(boolean analyzed, Optional<Path> changed) {}
+  record Collected(boolean analyzed, Optional<Path> changed) implements Serializable {}
 
   /** Answers a {@link GoalOutput}. */
   @SuppressWarnings("ArrayRecordComponent") // It is only sent, and never compared.
-  record Rendered(byte[] transcript) {
+  record Rendered(byte[] transcript) implements Serializable {
 
     Transcript decode() throws IOException {
       return Transcript.decode(transcript);

@@ -1,6 +1,7 @@
 package dev.eoslint.maven;
 
 import dev.eoslint.analyzer.source.ResolvedModule;
+import java.io.Serializable;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -14,7 +15,8 @@ import java.util.stream.Stream;
  * @param resolved their source roots and dependencies
  * @param parentFolders the folders of the local parent POMs of the project that Maven started in
  */
-record Reactor(List<BuildModule> modules, List<ResolvedModule> resolved, List<Path> parentFolders) {
+record Reactor(List<BuildModule> modules, List<ResolvedModule> resolved, List<Path> parentFolders)
+    implements Serializable {
 
   /** The innermost module comes first; of several in one folder, the one that does the most. */
   private static final Comparator<BuildModule> INNERMOST_FIRST =

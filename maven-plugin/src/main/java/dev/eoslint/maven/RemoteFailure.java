@@ -1,5 +1,6 @@
 package dev.eoslint.maven;
 
+import java.io.Serializable;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -11,12 +12,11 @@ import org.apache.maven.plugin.MojoExecutionException;
  * @param cause the text of its innermost cause
  * @param frames the stack trace of that cause, for {@code mvn -e}
  */
-record RemoteFailure(String message, String cause, List<Frame> frames) {
+record RemoteFailure(String message, String cause, List<StackTraceElement> frames)
+    implements Serializable {
 
   private static final String OUT_OF_MEMORY =
       "eoslint ran out of memory. Give it more with -Deoslint.jvmArgs=-Xmx2g.";
-
-  record Frame(String type, String method, String file, int line) {}
 
   static RemoteFailure of(MojoExecutionException failure) {
     Throwable innermost =
@@ -31,23 +31,12 @@ record RemoteFailure(String message, String cause, List<Frame> frames) {
     return new RemoteFailure(
         message,
         message.contains(reason) ? reason : innermost.toString(),
-        Stream.of(innermost.getStackTrace())
-            .map(
-                at ->
-                    new Frame(
-                        at.getClassName(),
-                        at.getMethodName(),
-                        Objects.requireNonNullElse(at.getFileName(), ""),
-                        at.getLineNumber()))
-            .toList());
+        List.of(innermost.getStackTrace()));
   }
 
   MojoExecutionException toException() {
     Exception remote = new Exception(cause);
-    remote.setStackTrace(
-        frames.stream()
-            .map(at -> new StackTraceElement(at.type(), at.method(), at.file(), at.line()))
-            .toArray(StackTraceElement[]::new));
+    remote.setStackTrace(frames.toArray(StackTraceElement[]::new));
     return new MojoExecutionException(message, remote);
   }
 }

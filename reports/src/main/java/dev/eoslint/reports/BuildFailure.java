@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.source.DeepStack;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.path.FileNames;
+import java.io.Serializable;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -35,7 +36,7 @@ public final class BuildFailure {
    * @param failFast whether the first failure ends the build. Its first line is then all that a CI
    *     server may show, and so also counts the findings of the other modules
    */
-  public record Mode(boolean quiet, boolean failFast) {
+  public record Mode(boolean quiet, boolean failFast) implements Serializable {
     /** A build without options. */
     public static final Mode USUAL = new Mode(false, true);
   }

@@ -1,6 +1,7 @@
 package dev.eoslint.reports;
 
 import dev.eoslint.analyzer.lint.FailingLevel;
+import java.io.Serializable;
 import java.nio.file.Path;
 
 /**
@@ -17,7 +18,8 @@ public record ReportOptions(
     Path workingFolder,
     FailingLevel failOn,
     boolean failOnGaps,
-    boolean listGaps) {
+    boolean listGaps)
+    implements Serializable {
 
   /** Creates options for a text map with a few gaps for each cause. */
   public ReportOptions(

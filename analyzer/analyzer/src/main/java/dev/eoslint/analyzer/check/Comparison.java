@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.check;
 
+import java.io.Serializable;
 import java.util.Optional;
 
 /**
@@ -8,7 +9,7 @@ import java.util.Optional;
  * @param baseline whether the baseline is used, if there is one
  * @param changedSince a Git revision; the findings of its merge base with {@code HEAD} are known
  */
-public record Comparison(boolean baseline, Optional<String> changedSince) {
+public record Comparison(boolean baseline, Optional<String> changedSince) implements Serializable {
 
   /** Compares with the baseline only. */
   public static final Comparison BASELINE = new Comparison(true, Optional.empty());

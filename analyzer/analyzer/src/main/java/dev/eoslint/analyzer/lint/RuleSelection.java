@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.lint;
 
+import java.io.Serializable;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -11,7 +12,7 @@ import java.util.stream.Stream;
  * @param select the only rules or groups to run; empty to leave that to the settings
  * @param ignore rules or groups not to run
  */
-public record RuleSelection(List<String> select, List<String> ignore) {
+public record RuleSelection(List<String> select, List<String> ignore) implements Serializable {
 
   /** Leaves the choice to the settings. */
   public static final RuleSelection NONE = new RuleSelection(List.of(), List.of());

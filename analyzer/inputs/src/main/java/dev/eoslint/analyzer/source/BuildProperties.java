@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.source;
 
 import dev.eoslint.analyzer.source.path.RunInput;
+import java.io.Serializable;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.Optional;
  *
  * @param values by name; that of a secret is emptied, so that no report can quote it
  */
-public record BuildProperties(Map<String, String> values) {
+public record BuildProperties(Map<String, String> values) implements Serializable {
 
   /** Creates an immutable copy without the values of secrets. */
   public BuildProperties {

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.source;
 
+import java.io.Serializable;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -11,7 +12,7 @@ import java.util.List;
  * @param current whether the build has just brought them up to date. Otherwise a class that is
  *     older than its source is not read
  */
-public record CompiledClasses(List<Path> folders, boolean current) {
+public record CompiledClasses(List<Path> folders, boolean current) implements Serializable {
 
   /** Nothing is known, so the default folders are searched. */
   public static final CompiledClasses UNKNOWN = new CompiledClasses(List.of(), false);

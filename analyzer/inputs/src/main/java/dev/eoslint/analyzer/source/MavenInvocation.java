@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.source;
 
+import java.io.Serializable;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,8 @@ public record MavenInvocation(
     BuildProperties settings,
     Profiles profiles,
     Map<String, String> parents,
-    Optional<Path> checkout) {
+    Optional<Path> checkout)
+    implements Serializable {
 
   /** Creates an immutable description. */
   public MavenInvocation {
@@ -41,7 +43,8 @@ public record MavenInvocation(
    * @param triggered those whose condition holds, by the artifact id of their POM
    */
   public record Profiles(
-      List<String> requested, List<String> refused, Map<String, List<String>> triggered) {
+      List<String> requested, List<String> refused, Map<String, List<String>> triggered)
+      implements Serializable {
 
     /** Creates an immutable selection. */
     public Profiles {

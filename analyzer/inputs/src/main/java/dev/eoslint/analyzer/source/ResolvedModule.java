@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.source;
 
+import java.io.Serializable;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +36,8 @@ public record ResolvedModule(
     List<Path> usedModules,
     CompiledClasses classes,
     Optional<MavenInvocation> invocation,
-    boolean resolved) {
+    boolean resolved)
+    implements Serializable {
 
   /** Creates an immutable description. */
   public ResolvedModule {

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.kafka;
 
+import java.io.Serializable;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -12,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param minor the second number
  * @param patch the third number, 0 when the version was written without one
  */
-public record KafkaVersion(int major, int minor, int patch) implements Comparable<KafkaVersion> {
+public record KafkaVersion(int major, int minor, int patch)
+    implements Comparable<KafkaVersion>, Serializable {
   private static final Pattern NUMBERS =
       Pattern.compile("(\\d{1,4})\\.(\\d{1,4})(?:\\.(\\d{1,4}))?(?:[.-](.*))?");
 
