@@ -221,6 +221,11 @@
         <version>4.15</version>
       </dependency>
       <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-text</artifactId>
+        <version>1.15.0</version>
+      </dependency>
+      <dependency>
         <groupId>org.apache.kafka</groupId>
         <artifactId>kafka-clients</artifactId>
         <version>${version.broker-proofs.kafka}</version>
@@ -307,6 +312,11 @@
       </dependency>
       <dependency>
         <groupId>org.commonmark</groupId>
+        <artifactId>commonmark</artifactId>
+        <version>0.33.0</version>
+      </dependency>
+      <dependency>
+        <groupId>org.commonmark</groupId>
         <artifactId>commonmark-ext-autolink</artifactId>
         <version>0.24.0</version>
       </dependency>
@@ -329,6 +339,18 @@
         <groupId>org.fusesource.jansi</groupId>
         <artifactId>jansi</artifactId>
         <version>2.4.3</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jline</groupId>
+        <artifactId>jline-terminal</artifactId>
+        <version>4.6.0</version>
+        <exclusions>
+          <!-- Only its table of character widths is used. -->
+          <exclusion>
+            <groupId>org.jline</groupId>
+            <artifactId>jline-native</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.jspecify</groupId>
@@ -428,20 +450,6 @@
   <build>
     <pluginManagement>
       <plugins>
-        <!-- A module compiles the test helpers of lower modules itself. A jar of tests would be missing with -Dmaven.test.skip. -->
-        <plugin>
-          <groupId>org.codehaus.mojo</groupId>
-          <artifactId>build-helper-maven-plugin</artifactId>
-          <version>3.6.1</version>
-          <executions>
-            <execution>
-              <id>test-fixtures</id>
-              <goals>
-                <goal>add-test-source</goal>
-              </goals>
-            </execution>
-          </executions>
-        </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
@@ -578,6 +586,20 @@
             <!-- Tests want throughput, not short pauses. -->
             <argLine>-Dfile.encoding=UTF-8 -XX:+UseParallelGC ${tests.jvm-options}</argLine>
           </configuration>
+        </plugin>
+        <!-- A module compiles the test helpers of lower modules itself. A jar of tests would be missing with -Dmaven.test.skip. -->
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>build-helper-maven-plugin</artifactId>
+          <version>3.6.1</version>
+          <executions>
+            <execution>
+              <id>test-fixtures</id>
+              <goals>
+                <goal>add-test-source</goal>
+              </goals>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>

@@ -65,15 +65,6 @@
     </resources>
     <plugins>
       <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
-        <configuration>
-          <sources>
-            <source>../analyzer/analyzer/src/testFixtures/java</source>
-          </sources>
-        </configuration>
-      </plugin>
-      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-assembly-plugin</artifactId>
         <executions>
@@ -224,6 +215,15 @@
                     <include>**</include>
                   </includes>
                 </filter>
+                <!-- Only its table of character widths is used. -->
+                <filter>
+                  <artifact>org.jline:jline-terminal</artifact>
+                  <excludes>
+                    <exclude>META-INF/jline/**</exclude>
+                    <exclude>META-INF/native-image/**</exclude>
+                    <exclude>META-INF/services/**</exclude>
+                  </excludes>
+                </filter>
                 <!-- Only its escape sequences are used. -->
                 <filter>
                   <artifact>org.fusesource.jansi:jansi</artifact>
@@ -244,6 +244,15 @@
             </configuration>
           </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <configuration>
+          <sources>
+            <source>../analyzer/analyzer/src/testFixtures/java</source>
+          </sources>
+        </configuration>
       </plugin>
     </plugins>
   </build>

@@ -19,6 +19,10 @@
       <artifactId>jackson-core</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.google.code.gson</groupId>
+      <artifactId>gson</artifactId>
+    </dependency>
+    <dependency>
       <groupId>dev.eoslint</groupId>
       <artifactId>eoslint-dialects</artifactId>
     </dependency>
@@ -41,6 +45,10 @@
     <dependency>
       <groupId>dev.eoslint</groupId>
       <artifactId>eoslint-syntax</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-text</artifactId>
     </dependency>
   </dependencies>
 

@@ -22,6 +22,7 @@ class ThirdPartyLicensesTest {
           "LICENSE", "limitations under the License.",
           "EPL-1.0.txt", "jury trial in any resulting litigation.",
           "EPL-2.0.txt", "accurate notices of copyright ownership.",
+          "BSD-2-Clause.txt", "POSSIBILITY OF SUCH DAMAGE.",
           "BSD-3-Clause.txt", "POSSIBILITY OF SUCH DAMAGE.");
 
   @Test

@@ -1,95 +1,73 @@
 package dev.eoslint.reports;
 
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import org.commonmark.node.Code;
+import org.commonmark.node.FencedCodeBlock;
+import org.commonmark.node.Heading;
+import org.commonmark.node.Link;
+import org.commonmark.node.Node;
+import org.commonmark.parser.Parser;
+import org.commonmark.renderer.text.CoreTextContentNodeRenderer;
+import org.commonmark.renderer.text.LineBreakRendering;
+import org.commonmark.renderer.text.TextContentNodeRendererContext;
+import org.commonmark.renderer.text.TextContentRenderer;
+import org.commonmark.renderer.text.TextContentWriter;
 
 /**
  * A rule page as plain text: headings are underlined, code is indented, links show their address.
- *
- * <p>Knows the Markdown that rule pages are written in, and no more: headings, paragraphs, lists,
- * fenced code with a file name, code spans, emphasis and links.
  */
-final class PlainPage {
+final class PlainPage extends CoreTextContentNodeRenderer {
 
-  private static final String FENCE = "```";
-  private static final Pattern HEADING = Pattern.compile("#{1,6} +(.+)");
-  private static final Pattern INLINE =
-      Pattern.compile(
-          "`(?<code>[^`]+)`"
-              + "|\\[(?<label>(?:[^\\[\\]]|\\[[^\\]]*])+)]"
-              + "\\((?<target>[^()\\s]*(?:\\([^()]*\\)[^()\\s]*)*)\\)"
-              + "|<(?<address>https?://[^>\\s]+)>"
-              + "|\\*\\*(?<strong>[^*]+)\\*\\*"
-              + "|\\*(?<emphasis>[^*\\s](?:[^*]*[^*\\s])?)\\*");
+  private static final TextContentRenderer RENDERER =
+      TextContentRenderer.builder()
+          .lineBreakRendering(LineBreakRendering.SEPARATE_BLOCKS)
+          .nodeRendererFactory(PlainPage::new)
+          .build();
 
-  private final StringBuilder text = new StringBuilder();
-  private boolean inCode;
+  private final TextContentWriter text;
 
-  private PlainPage() {}
+  private PlainPage(TextContentNodeRendererContext context) {
+    super(context);
+    text = context.getWriter();
+  }
 
   /** Returns the text of {@code markdown}, with a final line feed. */
   static String of(String markdown) {
-    PlainPage page = new PlainPage();
-    markdown.strip().lines().forEach(page::add);
-    return page.text.toString();
+    return RENDERER.render(Parser.builder().build().parse(markdown)) + "\n";
   }
 
-  private void add(String line) {
-    if (line.startsWith(FENCE)) {
-      addFence(line.substring(FENCE.length()).strip());
-    } else if (inCode) {
-      append(line.isBlank() ? "" : "    " + line);
-    } else {
-      addProse(line);
-    }
+  @Override
+  public void visit(Heading heading) {
+    String title = contentOf(heading);
+    text.write(title + "\n" + "-".repeat(DisplayWidth.of(title)));
+    text.block();
   }
 
-  private void addFence(String info) {
-    int path = info.indexOf(' ');
-    if (!inCode && path > 0) {
-      append("  " + info.substring(path).strip() + ":");
-    }
-    inCode = !inCode;
+  /** Writes the file name that follows the language, and then the code. */
+  @Override
+  public void visit(FencedCodeBlock code) {
+    String[] info = code.getInfo().split(" +", 2);
+    text.write(info.length == 2 ? "  " + info[1] + ":\n" : "");
+    text.write(code.getLiteral().stripTrailing().replaceAll("(?m)^(?=.)", "    "));
+    text.block();
   }
 
-  private void addProse(String line) {
-    Matcher heading = HEADING.matcher(line);
-    if (heading.matches()) {
-      String title = inline(heading.group(1).strip());
-      append(title);
-      append("-".repeat(title.codePointCount(0, title.length())));
-    } else {
-      append(inline(line.stripTrailing()));
-    }
+  @Override
+  public void visit(Code code) {
+    text.write("'" + code.getLiteral() + "'");
   }
 
-  private void append(String line) {
-    text.append(line).append('\n');
+  @Override
+  public void visit(Link link) {
+    String label = contentOf(link);
+    text.write(
+        label.equals(link.getDestination()) ? label : label + " (" + link.getDestination() + ")");
   }
 
-  private static String inline(String prose) {
-    StringBuilder plain = new StringBuilder();
-    Matcher span = INLINE.matcher(prose);
-    while (span.find()) {
-      span.appendReplacement(plain, Matcher.quoteReplacement(plain(span)));
+  private static String contentOf(Node parent) {
+    StringBuilder content = new StringBuilder();
+    for (Node child = parent.getFirstChild(); child != null; child = child.getNext()) {
+      RENDERER.render(child, content);
     }
-    return span.appendTail(plain).toString();
-  }
-
-  private static String plain(Matcher span) {
-    if (span.group("code") != null) {
-      return "'" + span.group("code") + "'";
-    }
-    if (span.group("label") != null) {
-      return link(inline(span.group("label")), span.group("target"));
-    }
-    if (span.group("address") != null) {
-      return span.group("address");
-    }
-    return inline(span.group("strong") != null ? span.group("strong") : span.group("emphasis"));
-  }
-
-  private static String link(String label, String target) {
-    return label.equals(target) ? target : label + " (" + target + ")";
+    return content.toString();
   }
 }

@@ -53,7 +53,7 @@ final class PlainPageTest {
           [https://a.b](https://a.b)           | https://a.b
           List<String> and a[0]                | List<String> and a[0]
           costs $1 and \\ stays                | costs $1 and \\ stays
-          # not **bold** in a title #          | not bold in a title #
+          # not **bold** in a title #          | not bold in a title
           """)
   void knowsWhatStandsInALine(String markdown, String text) {
     assertThat(PlainPage.of(markdown).lines().findFirst()).contains(text);
@@ -74,7 +74,6 @@ final class PlainPageTest {
             """
                 # no heading
                   int a = b * c * d; // `x`
-
             """);
   }
 }

@@ -218,6 +218,8 @@ final class ArchitectureTest {
         new Library("com.typesafe.config", CONFIG + ".hocon"),
         new Library("org.apache.maven", MAVEN, PROJECT + ".maven"),
         new Library("org.eclipse.elk", REPORTS),
+        new Library("org.commonmark", REPORTS),
+        new Library("org.jline", REPORTS),
         new Library("org.tomlj", PROJECT + ".gradle"),
         new Library("org.eclipse.lsp4j", LSP),
         new Library("com.github.difflib", REPORTS),

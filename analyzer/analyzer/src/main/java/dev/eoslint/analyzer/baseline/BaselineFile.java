@@ -1,9 +1,8 @@
 package dev.eoslint.analyzer.baseline;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
 import dev.eoslint.analyzer.knowledge.names.Folders;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.analyzer.source.BaselineName;
@@ -19,7 +18,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -105,11 +103,10 @@ public final class BaselineFile {
     if (lines.isEmpty()) {
       throw error(1, "The baseline is empty." + RESTORE);
     }
-    JsonFactory json = new JsonFactory();
-    requireKnownVersion(fields(json, text, lines.get(0)).scalars(), lines.get(0));
+    requireKnownVersion(scalars(fields(text, lines.get(0))), lines.get(0));
     Map<Integer, FindingKey> entries = new LinkedHashMap<>();
     for (int line : lines.subList(1, lines.size())) {
-      entries.put(line, entry(fields(json, text, line), line));
+      entries.put(line, entry(fields(text, line), line));
     }
     return Collections.unmodifiableMap(entries);
   }
@@ -161,48 +158,33 @@ public final class BaselineFile {
   }
 
   private String line(FindingKey key) {
-    return "{\"file\": %s, \"rule\": %s, \"symbol\": %s, \"checksum\": %s%s}\n"
-        .formatted(
-            quoted(fromFolder(key.file())),
-            quoted(key.rule()),
-            quoted(key.symbol()),
-            quoted(key.checksum()),
-            key.extent().map(this::field).orElse(""));
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("file", fromFolder(key.file()));
+    fields.put("rule", key.rule());
+    fields.put("symbol", key.symbol());
+    fields.put("checksum", key.checksum());
+    key.extent().ifPresent(extent -> fields.put(EXTENT, fieldsOf(extent)));
+    return JsonLine.write(fields) + "\n";
   }
 
-  private String field(Extent extent) {
-    return ", %s: {\"severity\": %s%s%s%s%s%s}"
-        .formatted(
-            quoted(EXTENT),
-            quoted(extent.severity().word()),
-            extent.strict() == extent.severity()
-                ? ""
-                : ", \"strict\": " + quoted(extent.strict().word()),
-            extent.kind().isEmpty() ? "" : ", \"kind\": " + quoted(extent.kind()),
-            extent.safeCalls().isEmpty() ? "" : ", \"safeCalls\": " + extent.safeCalls().getAsInt(),
-            extent.callers().isEmpty()
-                ? ""
-                : ", " + quoted(CALLERS) + ": " + array(extent.callers()),
-            extent.review().map(BaselineFile::reviewFields).orElse(""));
-  }
-
-  private static String reviewFields(Review review) {
-    return ", %s: %s, %s: %s"
-        .formatted(
-            quoted(CHECKS),
-            quoted(String.join(" ", review.checks())),
-            quoted(VALUE),
-            quoted(review.value()));
-  }
-
-  private String array(List<CallerKey> callers) {
-    return callers.stream()
-        .map(caller -> quoted(fromFolder(caller.file()) + "#" + caller.symbol()))
-        .collect(Collectors.joining(", ", "[", "]"));
-  }
-
-  private static String quoted(String text) {
-    return '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"';
+  private Map<String, Object> fieldsOf(Extent extent) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("severity", extent.severity().word());
+    if (extent.strict() != extent.severity()) {
+      fields.put("strict", extent.strict().word());
+    }
+    if (!extent.kind().isEmpty()) {
+      fields.put("kind", extent.kind());
+    }
+    extent.safeCalls().ifPresent(count -> fields.put("safeCalls", count));
+    if (!extent.callers().isEmpty()) {
+      fields.put(
+          CALLERS,
+          extent.callers().stream().map(it -> fromFolder(it.file()) + "#" + it.symbol()).toList());
+    }
+    extent.review().ifPresent(review -> fields.put(CHECKS, String.join(" ", review.checks())));
+    extent.review().ifPresent(review -> fields.put(VALUE, review.value()));
+    return fields;
   }
 
   private SourceText text() throws BaselineException {
@@ -223,69 +205,22 @@ public final class BaselineFile {
     }
   }
 
-  private Fields fields(JsonFactory json, SourceText text, int line) throws BaselineException {
+  private Map<String, JsonElement> fields(SourceText text, int line) throws BaselineException {
     if (MERGE_MARKER.matcher(text.line(line)).lookingAt()) {
       throw error(
           line,
           "The baseline has a merge conflict. Delete the marker lines, then prune the baseline.");
     }
-    return parseObject(json, text.line(line))
+    return JsonLine.read(text.line(line))
         .orElseThrow(
             () -> error(line, "Each line of the baseline must be one JSON object." + RESTORE));
   }
 
-  /**
-   * The fields of a line or of its extent. Unknown objects and arrays are skipped, so that a newer
-   * header still shows its version.
-   */
-  private record Fields(
-      Map<String, String> scalars, Optional<Fields> extent, List<String> callers) {}
-
-  private static Optional<Fields> parseObject(JsonFactory json, String line) {
-    try (JsonParser parser =
-        json.createParser(line).enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)) {
-      if (parser.nextToken() != JsonToken.START_OBJECT) {
-        return Optional.empty();
-      }
-      Fields fields = fieldsOf(parser, true);
-      return parser.nextToken() == null ? Optional.of(fields) : Optional.empty();
-    } catch (IOException malformed) {
-      return Optional.empty();
-    }
-  }
-
-  private static Fields fieldsOf(JsonParser parser, boolean outermost) throws IOException {
-    Map<String, String> scalars = new HashMap<>();
-    Optional<Fields> extent = Optional.empty();
-    List<String> callers = List.of();
-    for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
-      JsonToken token = parser.nextToken();
-      String value = parser.getValueAsString();
-      if (!outermost && name.equals(CALLERS)) {
-        callers = textsOf(parser);
-      } else if (value != null) {
-        scalars.put(name, value);
-      } else if (outermost && token == JsonToken.START_OBJECT && name.equals(EXTENT)) {
-        extent = Optional.of(fieldsOf(parser, false));
-      } else {
-        parser.skipChildren();
-      }
-    }
-    return new Fields(scalars, extent, callers);
-  }
-
-  /** Gives an empty text for what is not an array of texts, which is then refused with its line. */
-  private static List<String> textsOf(JsonParser parser) throws IOException {
-    if (parser.currentToken() != JsonToken.START_ARRAY) {
-      parser.skipChildren();
-      return List.of("");
-    }
-    List<String> texts = new ArrayList<>();
-    while (parser.nextToken() != JsonToken.END_ARRAY) {
-      texts.add(parser.getValueAsString(""));
-      parser.skipChildren();
-    }
-    return texts;
+  /** Skips objects and arrays, so that a newer header still shows its version. */
+  private static Map<String, String> scalars(Map<String, JsonElement> fields) {
+    return fields.entrySet().stream()
+        .filter(field -> field.getValue().isJsonPrimitive())
+        .collect(Collectors.toMap(Map.Entry::getKey, field -> field.getValue().getAsString()));
   }
 
   private void requireKnownVersion(Map<String, String> header, int line) throws BaselineException {
@@ -301,8 +236,9 @@ public final class BaselineFile {
     }
   }
 
-  private FindingKey entry(Fields fields, int line) throws BaselineException {
-    if (!fields.scalars().keySet().equals(Set.copyOf(FIELDS))) {
+  private FindingKey entry(Map<String, JsonElement> fields, int line) throws BaselineException {
+    Map<String, String> scalars = scalars(fields);
+    if (!scalars.keySet().equals(Set.copyOf(FIELDS))) {
       throw error(
           line,
           "A baseline entry needs exactly these fields: "
@@ -310,10 +246,10 @@ public final class BaselineFile {
               + "."
               + RESTORE);
     }
-    List<String> values = FIELDS.stream().map(fields.scalars()::get).toList();
+    List<String> values = FIELDS.stream().map(scalars::get).toList();
     Optional<Extent> extent =
-        fields.extent().isPresent()
-            ? Optional.of(extent(fields.extent().get(), line))
+        fields.get(EXTENT) instanceof JsonObject accepted
+            ? Optional.of(extent(accepted, line))
             : Optional.empty();
     return new FindingKey(
         fromRoot(values.get(0), line), values.get(1), values.get(2), values.get(3), extent);
@@ -335,8 +271,8 @@ public final class BaselineFile {
     return Folders.child(base, file);
   }
 
-  private Extent extent(Fields accepted, int line) throws BaselineException {
-    Map<String, String> fields = accepted.scalars();
+  private Extent extent(JsonObject accepted, int line) throws BaselineException {
+    Map<String, String> fields = scalars(accepted.asMap());
     String severity = fields.getOrDefault("severity", "");
     return new Extent(
         severity(severity, line),
@@ -345,7 +281,7 @@ public final class BaselineFile {
         fields.containsKey("safeCalls")
             ? OptionalInt.of(count(fields.getOrDefault("safeCalls", ""), line))
             : OptionalInt.empty(),
-        callers(accepted.callers(), line),
+        accepted.has(CALLERS) ? callers(accepted.get(CALLERS), line) : List.of(),
         review(fields, line));
   }
 
@@ -361,13 +297,17 @@ public final class BaselineFile {
         : Optional.of(new Review(List.of(checks.split(" ")), value));
   }
 
-  private List<CallerKey> callers(List<String> texts, int line) throws BaselineException {
+  private List<CallerKey> callers(JsonElement stored, int line) throws BaselineException {
+    String wanted = "The callers of a baseline entry must be a list of \"FILE#SYMBOL\"." + RESTORE;
+    if (!(stored instanceof JsonArray list)) {
+      throw error(line, wanted);
+    }
     List<CallerKey> callers = new ArrayList<>();
-    for (String text : texts) {
+    for (JsonElement caller : list) {
+      String text = caller.isJsonPrimitive() ? caller.getAsString() : "";
       int split = text.lastIndexOf('#');
       if (split < 0) {
-        throw error(
-            line, "The callers of a baseline entry must be a list of \"FILE#SYMBOL\"." + RESTORE);
+        throw error(line, wanted);
       }
       callers.add(
           new CallerKey(fromRoot(text.substring(0, split), line), text.substring(split + 1)));

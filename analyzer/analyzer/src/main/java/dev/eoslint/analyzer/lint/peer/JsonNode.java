@@ -13,7 +13,12 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A JSON value with its line. A value of the wrong type throws {@link DamagedMapException}. */
+/**
+ * A JSON value with its line. A value of the wrong type throws {@link DamagedMapException}.
+ *
+ * <p>Jackson parses, and only the tree is ours. Gson's has no lines and no limit on its size: for
+ * 32 MiB of tiny values, the largest file that is read, it takes 1.4 GiB, and so ends the run.
+ */
 record JsonNode(String name, int line, JsonToken type, String scalar, List<JsonNode> children) {
 
   /** More than the largest map has. A file of nothing but tiny values would fill the memory. */
