@@ -130,6 +130,11 @@
         <version>1.11.0</version>
       </dependency>
       <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>2.22.0</version>
+      </dependency>
+      <dependency>
         <groupId>dev.eoslint</groupId>
         <artifactId>eoslint-analyzer</artifactId>
         <version>${project.version}</version>

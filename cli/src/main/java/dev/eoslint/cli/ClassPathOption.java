@@ -6,6 +6,9 @@ import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.source.ClassPathRecord;
+import dev.eoslint.analyzer.source.Encoding;
+import dev.eoslint.analyzer.source.FileKind;
+import dev.eoslint.analyzer.source.index.FileBytes;
 import dev.eoslint.analyzer.source.path.Disk;
 import dev.eoslint.analyzer.source.path.FileNames;
 import dev.eoslint.reports.Printable;
@@ -167,21 +170,19 @@ record ClassPathOption(Arguments arguments, Surroundings surroundings) {
     if (!Disk.exists(file) || Disk.isDirectory(file)) {
       throw new UsageException("There is no file '%s', which --classpath names.".formatted(name));
     }
-    byte[] bytes;
+    FileBytes bytes;
+    String text;
     try (InputStream in = Disk.newInputStream(file)) {
-      bytes = in.readNBytes(LARGEST_LIST + 1);
+      bytes = FileBytes.of(in.readNBytes(LARGEST_LIST + 1));
+      text = Encoding.of(bytes, FileKind.OTHER_TEXT).decode(bytes);
     } catch (IOException unreadable) {
       throw new UsageException("The class path file '%s' cannot be read.".formatted(name));
     }
-    // Windows PowerShell redirects output in UTF-16, whose mark begins with a byte that UTF-8
-    // lacks.
-    boolean wide = bytes.length > 1 && (bytes[0] & 0xFE) == 0xFE;
-    String text = new String(bytes, wide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
-    if (bytes.length > LARGEST_LIST || text.indexOf('\0') >= 0) {
+    if (bytes.length() > LARGEST_LIST || text.indexOf('\0') >= 0) {
       throw new UsageException(
           "'%s' is not a list of jars. Name a jar itself without '@'.".formatted(name));
     }
-    return text.replaceFirst("^\uFEFF", "");
+    return text;
   }
 
   private static List<String> entries(String list) {

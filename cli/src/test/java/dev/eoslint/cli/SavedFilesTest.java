@@ -4,15 +4,11 @@ import static dev.eoslint.cli.ScratchProject.BASELINE;
 import static dev.eoslint.cli.ScratchProject.HARDCODED;
 import static dev.eoslint.cli.ScratchProject.MANIFEST;
 import static dev.eoslint.cli.ScratchProject.RELAY;
-import static dev.eoslint.cli.ScratchProject.REPLICAS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -33,34 +29,6 @@ final class SavedFilesTest {
     project.deploy(3);
     project.write(CONFIG, "#\u4e2d\nspring.kafka.producer.acks=0\n");
     project.write("orders/pom.xml", "<project><artifactId>orders</artifactId></project>");
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"UTF-16LE", "UTF-16BE"})
-  void utf16NeedsNoByteOrderMark(String encoding) throws IOException {
-    project.write(".eoslint.yml", "failOn: never\n");
-    List<String> expected = project.findings();
-    assertThat(expected).contains(RELAY + " " + REPLICAS, CONFIG + " acks-not-all");
-    assertThat(project.run("baseline").exitCode()).isZero();
-    for (String file :
-        List.of(RELAY, MANIFEST, CONFIG, "orders/pom.xml", ".eoslint.yml", BASELINE)) {
-      Files.writeString(
-          project.root().resolve(file), project.read(file), Charset.forName(encoding));
-    }
-
-    assertThat(project.findings("--no-baseline")).isEqualTo(expected);
-    assertThat(project.run("--no-baseline").exitCode()).isZero();
-    assertThat(project.findings()).isEmpty();
-  }
-
-  @Test
-  void fixKeepsUtf16WithoutAMark() throws IOException {
-    Path file = project.root().resolve(CONFIG);
-    Files.writeString(file, project.read(CONFIG), StandardCharsets.UTF_16LE);
-
-    assertThat(project.run("fix", "--unsafe", "--select", "acks-not-all").exitCode()).isZero();
-    assertThat(Files.readString(file, StandardCharsets.UTF_16LE))
-        .isEqualTo("#\u4e2d\nspring.kafka.producer.acks=all\n");
   }
 
   @ParameterizedTest

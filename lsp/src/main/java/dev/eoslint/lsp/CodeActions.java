@@ -7,7 +7,6 @@ import dev.eoslint.analyzer.lint.RuleCatalogue;
 import dev.eoslint.analyzer.lint.suppression.SuppressionInsertion;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.source.DeepStack;
-import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.SourceText;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,6 +31,7 @@ final class CodeActions {
 
   static final String FIX_ALL = CodeActionKind.SourceFixAll + ".eoslint";
 
+  private static final String FIX_ALL_TITLE = "Apply all safe fixes of eoslint in this file";
   private static final String REASON = "TODO: say why this is safe";
 
   /** The tag of the rules about suppressions, whose findings are there to be corrected. */
@@ -166,11 +166,15 @@ final class CodeActions {
   }
 
   private Optional<CodeAction> fixAll(TextEdit edit, Analysis analysis) {
+    Optional<String> refusal = edits.refusal(List.of(edit), analysis);
+    if (refusal.isPresent()) {
+      return Optional.of(disabled(FIX_ALL_TITLE, FIX_ALL, refusal.get()));
+    }
     return edits
         .of(List.of(edit), analysis)
         .map(
             fitting -> {
-              CodeAction action = new CodeAction("Apply all safe fixes of eoslint in this file");
+              CodeAction action = new CodeAction(FIX_ALL_TITLE);
               action.setKind(FIX_ALL);
               action.setEdit(fitting);
               return action;
@@ -181,7 +185,16 @@ final class CodeActions {
     Marker.Origin origin = marker.origin().orElseThrow();
     Optional<Fix> fix = origin.fix();
     if (fix.isEmpty()) {
-      return origin.analysis().result().fixes().faultOf(origin.finding()).map(CodeActions::failed);
+      return origin
+          .analysis()
+          .result()
+          .fixes()
+          .faultOf(origin.finding())
+          .map(fault -> disabled(fault.message(), CodeActionKind.QuickFix, fault.message()));
+    }
+    Optional<String> refusal = edits.refusal(fix.get().edits(), origin.analysis());
+    if (refusal.isPresent()) {
+      return Optional.of(disabled(refusal.get(), CodeActionKind.QuickFix, refusal.get()));
     }
     return edits
         .of(fix.get().edits(), origin.analysis())
@@ -193,10 +206,10 @@ final class CodeActions {
             });
   }
 
-  private static CodeAction failed(Notice fault) {
-    CodeAction action = new CodeAction(fault.message());
-    action.setKind(CodeActionKind.QuickFix);
-    action.setDisabled(new CodeActionDisabled(fault.message()));
+  private static CodeAction disabled(String title, String kind, String reason) {
+    CodeAction action = new CodeAction(title);
+    action.setKind(kind);
+    action.setDisabled(new CodeActionDisabled(reason));
     return action;
   }
 

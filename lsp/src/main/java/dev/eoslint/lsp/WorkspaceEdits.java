@@ -1,5 +1,13 @@
 package dev.eoslint.lsp;
 
+import dev.eoslint.analyzer.source.Encoding;
+import dev.eoslint.analyzer.source.FileKind;
+import dev.eoslint.analyzer.source.SourceFile;
+import dev.eoslint.analyzer.source.SourceTree;
+import dev.eoslint.analyzer.source.index.FileBytes;
+import dev.eoslint.analyzer.source.path.AtomicFiles;
+import dev.eoslint.analyzer.source.path.Disk;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +42,36 @@ record WorkspaceEdits(Documents documents, ClientFeatures features) {
           .add(new TextEdit(places.follow(file, range), edit.replacement()));
     }
     return Optional.of(of(byFile));
+  }
+
+  /** Returns why saving the files of these edits would change other bytes too, if it would. */
+  Optional<String> refusal(List<dev.eoslint.analyzer.fix.TextEdit> edits, Analysis analysis) {
+    return edits.stream()
+        .map(edit -> analysis.pathOf(edit.site()))
+        .distinct()
+        .flatMap(file -> analysis.sourceAt(file).stream())
+        .flatMap(file -> refusal(file, analysis.result().sources()).stream())
+        .findFirst();
+  }
+
+  /** An editor has read an open file in an encoding of its own, and shows U+FFFD if that failed. */
+  private Optional<String> refusal(SourceFile file, SourceTree sources) {
+    Optional<Document> open = documents.at(file.location());
+    if (open.filter(document -> !document.buffer().content().contains("\uFFFD")).isPresent()
+        || !Disk.exists(file.location())) {
+      return Optional.empty();
+    }
+    try {
+      FileBytes bytes = FileBytes.of(Disk.readAllBytes(file.location()));
+      Encoding encoding =
+          open.isPresent()
+              ? Encoding.of(bytes, FileKind.OTHER_TEXT)
+              : sources.encodingOf(file, bytes);
+      encoding.requireRoundTrip(bytes);
+      return Optional.empty();
+    } catch (IOException lossy) {
+      return Optional.of("Cannot fix %s: %s.".formatted(file.name(), AtomicFiles.reason(lossy)));
+    }
   }
 
   private WorkspaceEdit of(Map<Path, List<TextEdit>> byFile) {

@@ -8,6 +8,8 @@ import static dev.eoslint.lsp.SampleProject.RELAY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.eclipse.lsp4j.CodeAction;
@@ -43,6 +45,25 @@ final class CodeActionsTest extends EditorTestBase {
     assertThat(action.getIsPreferred()).isTrue();
     assertThat(editor.text(project.consumer())).isEqualTo(before.replace("true", "false"));
     assertThat(editor.settled().codes(project.consumer())).isEmpty();
+  }
+
+  @Test
+  void refusesToFixAFileWhoseBytesTheEditorHasLost() throws IOException {
+    String saved = "# Größe\n" + CONSUMER;
+    Files.writeString(project.consumer(), saved, StandardCharsets.ISO_8859_1);
+    editor.open(project.consumer(), saved.replace("öß", "\uFFFD\uFFFD"));
+
+    CodeAction refused = action(project.consumer(), "true", "Cannot fix");
+    assertThat(refused.getDisabled().getReason())
+        .isEqualTo("Cannot fix consumer.properties: it is not valid UTF-8.");
+    assertThat(refused.getEdit()).isNull();
+    assertThat(fixAll(project.consumer()))
+        .hasSize(1)
+        .extracting(CodeAction::getEdit)
+        .containsOnlyNulls();
+
+    editor.replace(project.consumer(), "\uFFFD\uFFFD", "öß");
+    assertThat(action(project.consumer(), "true", "Set enable.auto.commit").getEdit()).isNotNull();
   }
 
   @Test

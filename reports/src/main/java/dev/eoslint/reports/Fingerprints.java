@@ -65,7 +65,7 @@ final class Fingerprints {
     String line =
         sources
             .text(finding.site().file())
-            .map(text -> text.line(finding.site().startLine()))
+            .map(text -> text.forChecksums().line(finding.site().startLine()))
             .orElse("");
     return String.join(
         "\n",

@@ -6,10 +6,12 @@ import com.google.gson.JsonObject;
 import dev.eoslint.analyzer.knowledge.names.Folders;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.analyzer.source.BaselineName;
+import dev.eoslint.analyzer.source.Encoding;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.SourceText;
 import dev.eoslint.analyzer.source.SourceTree;
 import dev.eoslint.analyzer.source.ignore.TreePath;
+import dev.eoslint.analyzer.source.index.FileBytes;
 import dev.eoslint.analyzer.source.path.AtomicFiles;
 import dev.eoslint.analyzer.source.path.Disk;
 import dev.eoslint.analyzer.source.path.FileNames;
@@ -129,6 +131,10 @@ public final class BaselineFile {
             .getBytes(StandardCharsets.UTF_8);
     requireSizeWithinLimit(content.length);
     try {
+      if (!before.isEmpty()) {
+        FileBytes old = FileBytes.of(Disk.readAllBytes(path));
+        Encoding.of(old, FileKind.JSON).requireRoundTrip(old);
+      }
       AtomicFiles.write(path, out -> out.write(content));
     } catch (IOException failure) {
       throw error("The baseline cannot be written: " + AtomicFiles.reason(failure) + ".");

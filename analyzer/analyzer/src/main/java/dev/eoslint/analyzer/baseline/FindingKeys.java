@@ -42,7 +42,7 @@ public final class FindingKeys {
   private static final Pattern PLAIN_KEY = Pattern.compile("[\\w.\\[\\]-]{1,200}");
 
   private static final Derivation<Function<Site, Anchor>> ANCHORS =
-      (file, text, later) -> anchorsIn(file, text);
+      (file, text, later) -> anchorsIn(file, text.forChecksums());
 
   private FindingKeys() {}
 

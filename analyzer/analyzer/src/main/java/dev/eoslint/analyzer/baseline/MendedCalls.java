@@ -40,7 +40,7 @@ final class MendedCalls {
         .filter(file -> file.kind() == FileKind.JAVA)
         .filter(
             file ->
-                new MendedCalls(Tokens.of(sources.text(file)))
+                new MendedCalls(Tokens.of(sources.text(file).forChecksums()))
                     .of(earlier.checksum())
                     .filter(
                         call ->

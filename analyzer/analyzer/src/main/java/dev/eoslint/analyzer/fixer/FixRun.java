@@ -158,7 +158,7 @@ final class FixRun {
     if (!snapshots.containsKey(path) && !failures.containsKey(path)) {
       SourceFile file = result.sources().file(path).orElseThrow();
       try {
-        snapshots.put(path, Snapshot.read(file.location(), result.sources().text(file).content()));
+        snapshots.put(path, Snapshot.read(file, result.sources()));
       } catch (IOException unusable) {
         failures.put(path, AtomicFiles.reason(unusable));
       }

@@ -1,13 +1,13 @@
 package dev.eoslint.analyzer.fixer;
 
-import dev.eoslint.analyzer.source.DecodedText;
+import dev.eoslint.analyzer.source.Encoding;
+import dev.eoslint.analyzer.source.SourceFile;
+import dev.eoslint.analyzer.source.SourceTree;
 import dev.eoslint.analyzer.source.index.FileBytes;
 import dev.eoslint.analyzer.source.path.AtomicFiles;
 import dev.eoslint.analyzer.source.path.DirectFileAccess;
 import dev.eoslint.analyzer.source.path.FileNames;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -27,33 +27,26 @@ final class Snapshot {
   private final Path location;
   private final byte[] bytes;
   private final String text;
-  private final Charset charset;
-  private final byte[] mark;
+  private final Encoding encoding;
 
-  private Snapshot(Path location, byte[] bytes) {
-    FileBytes content = new FileBytes(bytes, bytes.length);
-    DecodedText decoded = DecodedText.of(content);
+  private Snapshot(Path location, byte[] bytes, Encoding encoding) {
     this.location = location;
     this.bytes = bytes;
-    this.text = decoded.content();
-    this.charset =
-        content
-            .utf16()
-            .orElse(decoded.guessed() ? StandardCharsets.ISO_8859_1 : StandardCharsets.UTF_8);
-    this.mark = Arrays.copyOf(bytes, content.mark());
+    this.text = encoding.decode(FileBytes.of(bytes));
+    this.encoding = encoding;
   }
 
   /**
-   * Reads a file.
+   * Reads a file of {@code sources}.
    *
-   * @param analyzed the text that the analysis saw
    * @throws IOException if it has another text now, or its text would not give the same bytes again
    */
-  static Snapshot read(Path location, String analyzed) throws IOException {
-    Snapshot snapshot = new Snapshot(location, Files.readAllBytes(location));
-    if (!Arrays.equals(snapshot.encode(snapshot.text), snapshot.bytes)) {
-      throw snapshot.refusal("it is not valid " + snapshot.charset);
-    } else if (!snapshot.text.equals(analyzed)) {
+  static Snapshot read(SourceFile file, SourceTree sources) throws IOException {
+    FileBytes content = FileBytes.of(Files.readAllBytes(file.location()));
+    Encoding encoding = sources.encodingOf(file, content);
+    encoding.requireRoundTrip(content);
+    Snapshot snapshot = new Snapshot(file.location(), content.bytes(), encoding);
+    if (!snapshot.text.equals(sources.text(file).content())) {
       throw snapshot.refusal(CHANGED);
     }
     return snapshot;
@@ -69,10 +62,12 @@ final class Snapshot {
 
   /** Returns the change to {@code fixed}, with the byte order mark that a patch has to match. */
   FileChange changeTo(String path, String fixed) {
-    boolean latin = charset.equals(StandardCharsets.ISO_8859_1);
-    String start = mark.length > 0 && charset.equals(StandardCharsets.UTF_8) ? BYTE_ORDER_MARK : "";
-    return new FileChange(
-        path, start + text, start + fixed, latin ? charset : StandardCharsets.UTF_8);
+    // Git and patch find no lines in UTF-16 or UTF-32, so their diff is only for reading.
+    if (encoding.charset().name().matches("UTF-(?:16|32).*")) {
+      return new FileChange(path, text, fixed, StandardCharsets.UTF_8);
+    }
+    String start = encoding.markLength() > 0 ? BYTE_ORDER_MARK : "";
+    return new FileChange(path, start + text, start + fixed, encoding.charset());
   }
 
   /**
@@ -81,7 +76,7 @@ final class Snapshot {
    * @throws IOException if it changed since it was read or cannot be written; it is as it was then
    */
   void write(String fixed) throws IOException {
-    byte[] wanted = encode(fixed);
+    byte[] wanted = encoding.encode(fixed);
     byte[] present = Files.readAllBytes(location);
     // Links can lead to one file under two names.
     if (Arrays.equals(present, wanted)) {
@@ -90,6 +85,8 @@ final class Snapshot {
       throw refusal(CHANGED);
     } else if (isReadOnly()) {
       throw refusal("it is read-only");
+    } else if (!encoding.decode(FileBytes.of(wanted)).equals(fixed)) {
+      throw refusal("the fix cannot be written in " + encoding.charset());
     }
     AtomicFiles.write(location, out -> out.write(wanted));
   }
@@ -101,13 +98,6 @@ final class Snapshot {
     return !Files.isWritable(location)
         || (view != null
             && !view.readAttributes().permissions().contains(PosixFilePermission.OWNER_WRITE));
-  }
-
-  private byte[] encode(String content) {
-    ByteArrayOutputStream encoded = new ByteArrayOutputStream();
-    encoded.writeBytes(mark);
-    encoded.writeBytes(content.getBytes(charset));
-    return encoded.toByteArray();
   }
 
   private IOException refusal(String reason) {

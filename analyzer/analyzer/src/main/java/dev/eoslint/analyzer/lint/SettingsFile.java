@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.model.guarantee.Promise;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.SourceText;
 import dev.eoslint.analyzer.source.ignore.TreePath;
+import dev.eoslint.analyzer.source.path.AtomicFiles;
 import dev.eoslint.analyzer.source.path.Disk;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.IOException;
@@ -104,7 +105,9 @@ public final class SettingsFile {
     try {
       return SourceText.read(file);
     } catch (IOException unreadable) {
-      throw new SettingsException(FileNames.toString(file), "The settings file cannot be read.");
+      throw new SettingsException(
+          FileNames.toString(file),
+          "The settings file cannot be read: " + AtomicFiles.reason(unreadable) + ".");
     }
   }
 }

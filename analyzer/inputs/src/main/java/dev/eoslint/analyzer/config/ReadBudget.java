@@ -28,6 +28,8 @@ final class ReadBudget {
     try {
       if (text.content().length() > MAX_LENGTH) {
         throw new ExceededException("is larger than " + (MAX_LENGTH >> 20) + " MiB");
+      } else if (text.isBinary()) {
+        throw new ExceededException(SourceText.NOT_TEXT);
       }
       return reader.apply(new ReadBudget());
     } catch (ExceededException exceeded) {

@@ -11,11 +11,14 @@ import dev.eoslint.analyzer.project.maven.MavenProjects;
 import dev.eoslint.analyzer.project.model.BuildProject;
 import dev.eoslint.analyzer.project.model.BuildSources;
 import dev.eoslint.analyzer.project.model.ResourceFilter;
+import dev.eoslint.analyzer.source.Encoding;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.ResolvedModule;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceLayout;
 import dev.eoslint.analyzer.source.SourceTree;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -130,7 +133,21 @@ public final class BuildFiles {
                         Stream.of(
                             new SourceLayout.Root(project.folder(), SourceLayout.Role.MODULE)),
                         project.roots().stream()))
-            .toList());
+            .toList(),
+        charsets());
+  }
+
+  /** Returns the encoding of each project's sources, by its folder and its source roots. */
+  private Map<String, Charset> charsets() {
+    Map<String, Charset> charsets = new HashMap<>();
+    for (BuildProject project : projects.values().stream().flatMap(List::stream).toList()) {
+      Charset charset = project.encoding().flatMap(Encoding::named).orElse(StandardCharsets.UTF_8);
+      charsets.putIfAbsent(project.folder(), charset);
+      project.roots().stream()
+          .filter(root -> root.role() == SourceLayout.Role.SOURCES)
+          .forEach(root -> charsets.putIfAbsent(root.folder(), charset));
+    }
+    return charsets;
   }
 
   /** Returns the root, the folders of projects and those with {@code src/main/java}, sorted. */

@@ -75,7 +75,8 @@ record ResolvedProjects(Path root) {
         libraries,
         List.copyOf(roots),
         project.filters(),
-        project.id());
+        project.id(),
+        project.encoding());
   }
 
   private List<Root> roots(List<Path> locations, Role role) {

@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.source.path.Disk;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -21,6 +22,7 @@ import java.util.Optional;
  * @param kind what language it is written in
  * @param content where its content is
  * @param target for a symbolic link, the path of its target inside the root
+ * @param declared the encoding that the build declares for the Java sources in its folder
  */
 record FoundFile(
     TreePath path,
@@ -28,7 +30,19 @@ record FoundFile(
     FileKind kind,
     Scope scope,
     Content content,
-    Optional<String> target) {
+    Optional<String> target,
+    Charset declared) {
+
+  /** Creates a file for which no build declares an encoding. */
+  FoundFile(
+      TreePath path,
+      Path location,
+      FileKind kind,
+      Scope scope,
+      Content content,
+      Optional<String> target) {
+    this(path, location, kind, scope, content, target, StandardCharsets.UTF_8);
+  }
 
   /** The state of a file's content. While it stays equal, the file is not read again. */
   sealed interface Content {}
@@ -50,11 +64,15 @@ record FoundFile(
   record InJar(LibraryFile file) implements Content {}
 
   FoundFile with(Scope other) {
-    return new FoundFile(path, location, kind, other, content, target);
+    return new FoundFile(path, location, kind, other, content, target, declared);
   }
 
   FoundFile with(Content other) {
-    return new FoundFile(path, location, kind, scope, other, target);
+    return new FoundFile(path, location, kind, scope, other, target, declared);
+  }
+
+  FoundFile with(Charset other) {
+    return new FoundFile(path, location, kind, scope, content, target, other);
   }
 
   boolean test() {
@@ -69,18 +87,21 @@ record FoundFile(
     return content instanceof OnDisk disk ? disk.size() : ((InMemory) content).bytes().length;
   }
 
-  /** Returns what to search for words: the content, or what stands for that of a class. */
+  /** Returns what to search for words: the text in UTF-8, or what stands for that of a class. */
   FileBytes searchable(FileBuffer buffer) throws IOException {
-    return content instanceof InJar entry ? whole(entry.file().words()) : read(buffer);
+    FileBytes bytes =
+        content instanceof InJar entry ? FileBytes.of(entry.file().words()) : read(buffer);
+    return encodingOf(bytes).inUtf8(bytes);
   }
 
-  private static FileBytes whole(byte[] bytes) {
-    return new FileBytes(bytes, bytes.length);
+  /** Returns the encoding of what {@link #read} has returned. */
+  Encoding encodingOf(FileBytes bytes) throws IOException {
+    return content instanceof InMemory ? Encoding.DEFAULT : Encoding.of(bytes, kind, declared);
   }
 
   FileBytes read(FileBuffer buffer) throws IOException {
     if (content instanceof InJar entry) {
-      return whole(entry.file().text());
+      return FileBytes.of(entry.file().text());
     } else if (content instanceof InMemory memory) {
       byte[] bytes = memory.bytes();
       return new FileBytes(bytes, Math.min(bytes.length, SourceTree.MAXIMAL_SIZE));

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.source;
 
 import dev.eoslint.analyzer.model.Site;
+import java.nio.charset.Charset;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -17,12 +18,28 @@ final class Notices {
   static final String FILE_UNREADABLE = "The file could not be read.";
   static final String IGNORE_FILE_UNREADABLE =
       "The file could not be read: what it ignores was analyzed too.";
-  static final String GUESSED_ENCODING = "The file is not valid UTF-8 and was read as ISO-8859-1.";
 
   private final NavigableSet<Notice> notices = new ConcurrentSkipListSet<>();
 
   static String tooLarge(int limit) {
     return "The file is larger than " + (limit >> 20) + " MiB and was not analyzed.";
+  }
+
+  static Notice invalidBytes(Site first, Charset charset) {
+    return new Notice(
+        Notice.Level.NOTE,
+        first,
+        "The file is not valid %s, so a placeholder stands for each unreadable character."
+            .formatted(charset));
+  }
+
+  /** Names a file that is not text. Without a trigger word, it leaves the run complete. */
+  void notText(String path, boolean matters) {
+    String message = "The file " + SourceText.NOT_TEXT + " and was not analyzed.";
+    notices.add(
+        matters
+            ? of(Notice.Level.INCOMPLETE, path, message)
+            : Notice.prominent(Site.startOf(path), message));
   }
 
   /** Tells that something that may matter is not analysed. */

@@ -30,6 +30,7 @@ final class Revision {
   private final Set<Notice> notices = ConcurrentHashMap.newKeySet(0);
   private final Map<Derivation<?>, Deferred<?>> derived = new ConcurrentHashMap<>(0);
   private volatile FoundFile origin;
+  private volatile @Nullable Notice invalidBytes;
   private volatile @Nullable WordFilter allWords;
   private volatile @Nullable LetterFilter letters;
   private volatile @Nullable BitSet comments;
@@ -101,11 +102,7 @@ final class Revision {
    * revision serves one run only.
    */
   boolean isFaulty() {
-    return !notices.isEmpty() && !notices.equals(Set.of(guessedEncoding()));
-  }
-
-  private Notice guessedEncoding() {
-    return Notices.of(Notice.Level.NOTE, file.path(), Notices.GUESSED_ENCODING);
+    return notices.stream().anyMatch(notice -> !notice.equals(invalidBytes));
   }
 
   Set<Notice> notices() {
@@ -117,13 +114,37 @@ final class Revision {
     if (kept != null) {
       return kept;
     }
-    DecodedText decoded = DecodedText.of(content(new FileBuffer(), false));
-    if (decoded.guessed() && file.matters()) {
-      notices.add(guessedEncoding());
-    }
-    SourceText read = new SourceText(file.path(), decoded.content(), file.kind());
+    SourceText read = decoded();
     text = new WeakReference<>(read);
     return read;
+  }
+
+  private SourceText decoded() {
+    FoundFile found = origin;
+    try {
+      FileBytes bytes = found.read(new FileBuffer());
+      Encoding encoding = found.encodingOf(bytes);
+      SourceText read = new SourceText(file.path(), encoding.decode(bytes), file.kind());
+      if (read.content().indexOf(Encoding.REPLACEMENT) < 0 || encoding.roundTrips(bytes)) {
+        return read.decodedFrom(bytes);
+      }
+      int place = read.withoutComments().content().indexOf(Encoding.REPLACEMENT);
+      // Java without a trigger word is decoded because the analysis has followed a name into it.
+      if (place >= 0 && (file.matters() || file.kind() == FileKind.JAVA)) {
+        Notice note = Notices.invalidBytes(read.site(place, place + 1), encoding.charset());
+        invalidBytes = note;
+        notices.add(note);
+      }
+      return read.withLegalJavaNames().decodedFrom(bytes);
+    } catch (IOException unreadable) {
+      tellUnreadable();
+      return new SourceText(file.path(), "", file.kind());
+    }
+  }
+
+  /** Returns the encoding of the file on disk, given its bytes. */
+  Encoding encodingOf(FileBytes bytes) throws IOException {
+    return Encoding.of(bytes, file.kind(), origin.declared());
   }
 
   @SuppressWarnings("unchecked") // Each key is mapped to its own result.
@@ -174,7 +195,7 @@ final class Revision {
       FileBytes content =
           origin.size() > TriggerScan.MAX_SCRIPT_SIZE && !file.matters()
               ? FileBytes.EMPTY
-              : content(buffer, true).withAsciiBytes();
+              : content(buffer);
       search = new Search(words, matcher.matches(content.bytes(), content.length()));
       lastSearch = search;
     }
@@ -184,14 +205,14 @@ final class Revision {
   boolean maySpell(String name, FileBuffer buffer) {
     LetterFilter filter = letters;
     if (filter == null) {
-      filter = LetterFilter.of(content(buffer, true).withAsciiBytes());
+      filter = LetterFilter.of(content(buffer));
       letters = filter;
     }
     return filter.maySpell(name);
   }
 
   private FileBytes searchable(FileBuffer buffer) {
-    FileBytes content = content(buffer, true).withAsciiBytes();
+    FileBytes content = content(buffer);
     BitSet known = comments;
     if (known == null) {
       known = Comments.in(content, origin);
@@ -200,13 +221,17 @@ final class Revision {
     return Comments.blanked(content, known);
   }
 
-  private FileBytes content(FileBuffer buffer, boolean onlyWords) {
+  private FileBytes content(FileBuffer buffer) {
     try {
-      return onlyWords ? origin.searchable(buffer) : origin.read(buffer);
+      return origin.searchable(buffer);
     } catch (IOException unreadable) {
-      notices.add(Notices.of(Notice.Level.INCOMPLETE, file.path(), Notices.FILE_UNREADABLE));
+      tellUnreadable();
       return FileBytes.EMPTY;
     }
+  }
+
+  private void tellUnreadable() {
+    notices.add(Notices.of(Notice.Level.INCOMPLETE, file.path(), Notices.FILE_UNREADABLE));
   }
 
   /** Returns the simple names of the types that a compiled class inherits from. */

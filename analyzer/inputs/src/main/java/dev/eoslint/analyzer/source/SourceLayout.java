@@ -1,10 +1,13 @@
 package dev.eoslint.analyzer.source;
 
 import dev.eoslint.analyzer.knowledge.names.Folders;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -13,14 +16,20 @@ import java.util.stream.Collectors;
 public final class SourceLayout {
 
   /** The layout of a tree without build files. */
-  public static final SourceLayout NONE = new SourceLayout(List.of());
+  public static final SourceLayout NONE = new SourceLayout(List.of(), Map.of());
 
   private final Map<String, Role> roles = new HashMap<>();
   private final Set<String> required = new HashSet<>();
   private final Set<String> withOutput = new HashSet<>();
+  private final Map<String, Charset> charsets;
 
-  /** Creates a layout. A folder with several roles gets the first in the order of {@link Role}. */
-  public SourceLayout(List<Root> roots) {
+  /**
+   * Creates a layout. A folder with several roles gets the first in the order of {@link Role}.
+   *
+   * @param charsets the encoding of the Java files in and below each folder
+   */
+  public SourceLayout(List<Root> roots, Map<String, Charset> charsets) {
+    this.charsets = Map.copyOf(charsets);
     roots.forEach(
         root -> roles.merge(root.folder(), root.role(), (a, b) -> a.compareTo(b) < 0 ? a : b));
     // Source roots in build output hold generated code, which exists only after a build.
@@ -48,6 +57,14 @@ public final class SourceLayout {
 
   Optional<Role> roleOf(String folder) {
     return Optional.ofNullable(roles.get(folder));
+  }
+
+  Charset charsetOf(String javaFile) {
+    return Folders.upwardsFrom(javaFile).stream()
+        .map(charsets::get)
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElse(StandardCharsets.UTF_8);
   }
 
   boolean declaresOutputIn(String folder) {

@@ -38,6 +38,7 @@ public final class SourceReader {
       return !stale
           && found.test() == file.test()
           && found.kind() == file.kind()
+          && found.declared().equals(file.declared())
           && found.content().equals(file.content());
     }
 
@@ -101,6 +102,11 @@ public final class SourceReader {
     return walk.walk(layout).entrySet().stream()
         .sorted(Map.Entry.comparingByKey())
         .map(Map.Entry::getValue)
+        .map(
+            file ->
+                file.kind() == FileKind.JAVA
+                    ? file.with(layout.charsetOf(file.path().toString()))
+                    : file)
         .toList();
   }
 

@@ -6,6 +6,8 @@ import dev.eoslint.analyzer.source.index.FileBytes;
 import dev.eoslint.analyzer.source.path.Disk;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
@@ -19,9 +21,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SourceText {
 
+  /** What is wrong with a file that is not text, as the predicate of a sentence. */
+  public static final String NOT_TEXT = "is binary or in UTF-16 without a byte order mark";
+
+  /** How many characters at the start of a file show by a NUL that it is not text. */
+  static final int SIGNATURE_LENGTH = 4;
+
   private final String path;
   private final String content;
   private final @Nullable FileKind kind;
+  private final @Nullable SourceText bytewise;
   private volatile @Nullable SourceText code;
 
   /** Many texts are only searched, and never asked for a position. */
@@ -39,15 +48,66 @@ public final class SourceText {
 
   /** Takes the kind of a file whose name may not tell it. */
   SourceText(String path, String content, @Nullable FileKind kind) {
+    this(path, content, kind, null);
+  }
+
+  private SourceText(
+      String path, String content, @Nullable FileKind kind, @Nullable SourceText bytewise) {
+    this.bytewise = bytewise;
     this.kind = kind;
     this.path = path;
     this.content = content;
   }
 
-  /** Reads a file outside a {@link SourceTree}, with the same encodings and size limit. */
+  /**
+   * Reads a file outside a {@link SourceTree}, with the same encodings and size limit.
+   *
+   * @throws IOException also if it is not text
+   */
   public static SourceText read(Path file) throws IOException {
     FileBytes bytes = new FileBuffer().read(file, Disk.size(file), SourceTree.MAXIMAL_SIZE);
-    return new SourceText(FileNames.toString(file), DecodedText.of(bytes).content());
+    String path = FileNames.toString(file);
+    FileKind kind = FileKind.of(path).orElse(FileKind.OTHER_TEXT);
+    SourceText text = new SourceText(path, Encoding.of(bytes, kind).decode(bytes));
+    if (text.isBinary()) {
+      throw new FileSystemException(path, null, "it " + NOT_TEXT);
+    }
+    return text.withLegalJavaNames();
+  }
+
+  /** Returns whether it has a NUL among its first characters, as no text has. */
+  public boolean isBinary() {
+    return content.lastIndexOf('\0', SIGNATURE_LENGTH - 1) >= 0;
+  }
+
+  /**
+   * Returns Java code with a currency sign in place of each U+FFFD. Java allows that sign in a
+   * name, so an unreadable accent there does not keep the file from being parsed.
+   */
+  SourceText withLegalJavaNames() {
+    return kind == FileKind.JAVA || FileKind.JAVA.isOf(path)
+        ? new SourceText(path, content.replace(Encoding.REPLACEMENT, '\u00A4'), kind)
+        : this;
+  }
+
+  /** Returns this text with the bytes that it was decoded from, for {@link #forChecksums}. */
+  SourceText decodedFrom(FileBytes file) {
+    if (file.length() != content.length()) {
+      return this;
+    }
+    String bytes = new Encoding(StandardCharsets.ISO_8859_1, 0).decode(file);
+    return bytes.equals(content)
+        ? this
+        : new SourceText(path, content, kind, new SourceText(path, bytes, kind));
+  }
+
+  /**
+   * Returns the text from which baseline keys, fingerprints and the marks of places are computed,
+   * which has the same positions. A file with one byte per character counts as ISO-8859-1 there.
+   * Users store these checksums, so they must not depend on the encoding that a build declares.
+   */
+  public SourceText forChecksums() {
+    return bytewise == null ? this : bytewise;
   }
 
   /** Returns the path relative to the root of the tree. */

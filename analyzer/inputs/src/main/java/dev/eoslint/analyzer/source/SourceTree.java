@@ -3,8 +3,10 @@ package dev.eoslint.analyzer.source;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.ignore.TreePath;
 import dev.eoslint.analyzer.source.index.FileBuffer;
+import dev.eoslint.analyzer.source.index.FileBytes;
 import dev.eoslint.analyzer.source.index.WordFilter.SoughtText;
 import dev.eoslint.analyzer.source.index.WordMatcher;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -233,12 +235,17 @@ public final class SourceTree {
   /**
    * Returns the text of a file. It is kept while somebody uses it and read again afterwards.
    *
-   * <p>Text is UTF-8, or UTF-16 when its first bytes say so. Other bytes are read as ISO-8859-1,
-   * with a notice if the file matters. A file that cannot be read any more is empty text and a
-   * notice.
+   * <p>Bytes that are invalid in its {@link Encoding} become placeholders, with a notice if they
+   * lie outside the comments of Java or of a file that matters. A file that cannot be read any more
+   * is empty text and a notice.
    */
   public SourceText text(SourceFile file) {
     return reading(file).text();
+  }
+
+  /** Returns the encoding of a file on disk, given its bytes. */
+  public Encoding encodingOf(SourceFile file, FileBytes bytes) throws IOException {
+    return revisionOf(file).encodingOf(bytes);
   }
 
   /** Returns what the class files tell of a file in a jar, without reading it. */

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -21,7 +20,10 @@ record TriggerScan(TriggerWords triggerWords, Notices notices) {
 
   static final int MAX_JAVA_SIZE = 4 << 20;
   static final int MAX_SCRIPT_SIZE = 1 << 20;
-  private static final int SIGNATURE_LENGTH = 4;
+
+  /** How many bytes to search for a NUL, which shows that a file is not text. */
+  private static final int BINARY_PROBE = 1024;
+
   private static final int CHUNK = 1 << 20;
 
   /** How much of a file that is too large to be analysed is searched: what is larger is data. */
@@ -40,11 +42,12 @@ record TriggerScan(TriggerWords triggerWords, Notices notices) {
       if (found.size() > maxSize(found.kind())) {
         return found.kind() == FileKind.OTHER_TEXT ? Optional.empty() : rejectLarge(found);
       }
-      FileBytes content = found.searchable(buffer);
-      if (isBinary(content, found.kind())) {
-        return Optional.empty();
+      FileBytes searched = found.searchable(buffer);
+      if (isBinary(searched, found.kind())) {
+        return found.kind() == FileKind.OTHER_TEXT
+            ? Optional.empty()
+            : rejectBinary(found, searched);
       }
-      FileBytes searched = content.withAsciiBytes();
       boolean matters =
           hasTrigger(searched, found)
               && hasTrigger(Comments.blankedExceptDirectives(searched, found), found);
@@ -95,29 +98,40 @@ record TriggerScan(TriggerWords triggerWords, Notices notices) {
   private static boolean isBinary(FileBytes content, FileKind kind) {
     boolean allowsNul =
         kind == FileKind.JAVA || kind == FileKind.PROPERTIES || kind == FileKind.SQL;
-    return (allowsNul
-            ? new FileBytes(content.bytes(), Math.min(content.length(), SIGNATURE_LENGTH))
-            : content)
-        .binary();
+    return content.hasNulWithin(allowsNul ? SourceText.SIGNATURE_LENGTH : BINARY_PROBE);
+  }
+
+  /** Trigger words count even with NULs between their letters. */
+  private Optional<Revision> rejectBinary(FoundFile found, FileBytes content) {
+    byte[] withoutNuls =
+        Encoding.DEFAULT.decode(content).replace("\0", "").getBytes(StandardCharsets.UTF_8);
+    boolean matters = hasTrigger(FileBytes.of(withoutNuls), found);
+    notices.notText(found.path().toString(), matters);
+    return leftToItsReader(found, matters);
+  }
+
+  private Optional<Revision> rejectLarge(FoundFile found) throws IOException {
+    boolean matters =
+        found.kind() == FileKind.SQL ? definesKafkaTable(found) : largeFileMatters(found);
+    Optional<Revision> kept = leftToItsReader(found, matters);
+    if (matters && kept.isEmpty()) {
+      notices.incomplete(found.path().toString(), Notices.tooLarge(maxSize(found.kind())));
+    }
+    return kept;
   }
 
   /**
    * A configuration file stays in the tree for its reader to refuse: without it, its settings would
    * be reported as missing.
    */
-  private Optional<Revision> rejectLarge(FoundFile found) throws IOException {
-    boolean matters =
-        found.kind() == FileKind.SQL ? definesKafkaTable(found) : largeFileMatters(found);
-    if (EnumSet.of(FileKind.YAML, FileKind.PROPERTIES, FileKind.HOCON, FileKind.DOTENV)
-        .contains(found.kind())) {
-      return Optional.of(
-          new Revision(
-              sourceFile(found, matters), found, found.content().hashCode(), WordFilter.EMPTY));
-    }
-    if (matters) {
-      notices.incomplete(found.path().toString(), Notices.tooLarge(maxSize(found.kind())));
-    }
-    return Optional.empty();
+  private static Optional<Revision> leftToItsReader(FoundFile found, boolean matters) {
+    return switch (found.kind()) {
+      case YAML, PROPERTIES, HOCON, DOTENV ->
+          Optional.of(
+              new Revision(
+                  sourceFile(found, matters), found, found.content().hashCode(), WordFilter.EMPTY));
+      default -> Optional.empty();
+    };
   }
 
   private static SourceFile sourceFile(FoundFile found, boolean matters) {

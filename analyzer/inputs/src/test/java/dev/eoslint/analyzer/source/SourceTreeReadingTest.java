@@ -3,7 +3,6 @@ package dev.eoslint.analyzer.source;
 import static dev.eoslint.analyzer.source.SampleTree.PRODUCER;
 import static dev.eoslint.analyzer.source.SampleTree.WORDS;
 import static dev.eoslint.analyzer.source.SampleTree.incomplete;
-import static dev.eoslint.analyzer.source.SampleTree.note;
 import static dev.eoslint.analyzer.source.SampleTree.paths;
 import static dev.eoslint.analyzer.source.SampleTree.read;
 import static dev.eoslint.analyzer.source.SampleTree.write;
@@ -13,6 +12,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.eoslint.analyzer.model.Site;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -110,7 +110,8 @@ final class SourceTreeReadingTest {
       assertThat(tree.text(tree.files().get(0)).content()).hasSize(TriggerScan.MAX_JAVA_SIZE);
       assertThat(tree.notices())
           .containsExactly(
-              incomplete("A.java", "The file is larger than 4 MiB and was not analyzed."));
+              incomplete("A.java", "The file is larger than 4 MiB and was not analyzed."),
+              incomplete("c.json", "The file " + SourceText.NOT_TEXT + " and was not analyzed."));
     }
 
     @ParameterizedTest
@@ -146,16 +147,35 @@ final class SourceTreeReadingTest {
     }
 
     @Test
-    void inUnknownEncodingAreReadAsLatin1AndNotedWhenTheyMatter() throws IOException {
-      Files.write(root.resolve("a.yml"), "kafka: größe".getBytes(ISO_8859_1));
+    void withInvalidBytesOutsideOfCommentsAreNotedWhenTheyMatter() throws IOException {
+      Files.write(root.resolve("a.yml"), "# ä\nkafka: größe".getBytes(ISO_8859_1));
       Files.write(root.resolve("b.yml"), "x: größe".getBytes(ISO_8859_1));
+      Files.write(root.resolve("c.yml"), "kafka: a # größe".getBytes(ISO_8859_1));
+      write(root, "d.yml", "kafka: \uFFFD");
 
       SourceTree tree = read(root);
 
-      assertThat(tree.notices()).isEmpty();
-      assertThat(tree.text(tree.file("a.yml").orElseThrow()).content()).isEqualTo("kafka: größe");
-      assertThat(tree.text(tree.file("b.yml").orElseThrow()).content()).isEqualTo("x: größe");
-      assertThat(tree.notices()).containsExactly(note("a.yml", Notices.GUESSED_ENCODING));
+      assertThat(tree.files())
+          .extracting(file -> tree.text(file).content().replace('\uFFFD', '?'))
+          .containsExactly("# ?\nkafka: gr??e", "x: gr??e", "kafka: a # gr??e", "kafka: ?");
+      assertThat(tree.notices())
+          .containsExactly(Notices.invalidBytes(new Site("a.yml", 2, 10, 2, 11), UTF_8));
+    }
+
+    @Test
+    void followTheRuleOfTheirFormat() throws IOException {
+      String xml = "<?xml version='1.0' encoding='%s'?><größe/>";
+      Files.writeString(root.resolve("a.properties"), "größe=1", ISO_8859_1);
+      Files.writeString(root.resolve("b.xml"), xml.formatted("ISO-8859-1"), ISO_8859_1);
+      Files.writeString(root.resolve("c.xml"), xml.formatted("UTF-16"), UTF_16LE);
+      Files.writeString(root.resolve("d.xml"), xml.formatted("unknown"), UTF_8);
+      Files.writeString(root.resolve("e.xml"), "<größe/>", UTF_8);
+
+      SourceTree tree = read(root);
+
+      assertThat(tree.files())
+          .hasSize(5)
+          .allSatisfy(file -> assertThat(tree.text(file).content()).contains("größe"));
     }
 
     @Test

@@ -169,14 +169,18 @@ final class SourceTreeScopeTest {
   }
 
   @Test
-  void leavesOutBinaryFiles() throws IOException {
+  void namesBinaryFilesAndKeepsOnlyConfigurationForItsReaderToRefuse() throws IOException {
     write(root, "A.java", "\0GITCRYPT\0 KafkaProducer");
     write(root, "b.yml", "kafka: " + "x".repeat(900) + "\0");
+    write(root, "c.sql", "\0GITCRYPT\0");
+    write(root, "data", "\0kafka");
 
     SourceTree tree = read(root);
 
-    assertThat(tree.files()).isEmpty();
-    assertThat(tree.notices()).isEmpty();
+    assertThat(paths(tree.files())).containsExactly("b.yml");
+    assertThat(tree.notices())
+        .extracting(notice -> notice.site().file() + " " + notice.level())
+        .containsExactly("A.java INCOMPLETE", "b.yml INCOMPLETE", "c.sql NOTE");
   }
 
   @Test

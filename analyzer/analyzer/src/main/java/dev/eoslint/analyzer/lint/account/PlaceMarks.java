@@ -48,7 +48,8 @@ final class PlaceMarks {
         .file(place.file())
         .map(
             file ->
-                texts.computeIfAbsent(place.file(), first -> sources.text(file).withoutComments()))
+                texts.computeIfAbsent(
+                    place.file(), first -> sources.text(file).forChecksums().withoutComments()))
         .map(
             text ->
                 text.content()

@@ -25,9 +25,9 @@ public record Suppression(Site site, List<RuleName> rules, String reason, Form f
   /** What a reason at a listener starts with, around the marks of the places that were reviewed. */
   public static final String PLACES = "places(%s):";
 
-  private static final Pattern FOR_PLACES = Pattern.compile("places\\(([0-9a-z, ]*+)\\):(.*)");
+  private static final Pattern FOR_PLACES = Pattern.compile("(?d)places\\(([0-9a-z, ]*+)\\):(.*)");
 
-  private static final Pattern FOR_ALL_USES = Pattern.compile(ALL_USES + "(.*)");
+  private static final Pattern FOR_ALL_USES = Pattern.compile(ALL_USES + "(?d)(.*)");
 
   /** How a suppression is written. */
   public enum Form {

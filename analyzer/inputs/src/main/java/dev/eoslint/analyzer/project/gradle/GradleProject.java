@@ -21,6 +21,7 @@ final class GradleProject {
   private final List<String> names = new ArrayList<>();
   private final GradleDependencies dependencies;
   private final SourceSets sourceSets;
+  private @Nullable String encoding;
 
   GradleProject(String folder, String buildFolder, @Nullable GradleProject parent) {
     this.folder = folder;
@@ -54,6 +55,10 @@ final class GradleProject {
 
   void addName(String template) {
     names.add(expand(template));
+  }
+
+  void setEncoding(String template) {
+    encoding = template;
   }
 
   void define(String name, String template) {
@@ -93,6 +98,7 @@ final class GradleProject {
         dependencies.libraries(this::expand),
         sourceSets.roots(),
         sourceSets.filters(this::variable),
-        variable("name").map(name -> expand(variable("group").orElse("") + ":" + name)));
+        variable("name").map(name -> expand(variable("group").orElse("") + ":" + name)),
+        Optional.ofNullable(encoding).map(this::expand));
   }
 }

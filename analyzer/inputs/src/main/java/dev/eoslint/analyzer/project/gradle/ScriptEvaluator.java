@@ -40,6 +40,9 @@ final class ScriptEvaluator {
       Pattern.compile(
           "(?:rootProject\\.name|(?:[\\w.]*\\.)?(?:archives?(?:Base)?Name|imageName|to\\.image))(?:\\.set|\\.convention)?");
 
+  private static final Pattern ENCODING =
+      Pattern.compile("\\bencoding ?(?:=|\\.set\\(|\\() ?([^()]++)");
+
   private final GradleBuild build;
   private final Scripts scripts;
   private final IdentityHashMap<Statement, Set<GradleProject>> applied = new IdentityHashMap<>();
@@ -98,6 +101,13 @@ final class ScriptEvaluator {
 
   private void applyOther(Statement statement, String block, GradleProject project) {
     String name = statement.name();
+    if (statement.text().contains("JavaCompile") || statement.text().contains("compileJava")) {
+      statement
+          .flattened()
+          .flatMap(inner -> ENCODING.matcher(inner.text()).results())
+          .flatMap(match -> Expressions.values(match.group(1)).stream())
+          .forEach(project::setEncoding);
+    }
     if (MAIN_CONFIGURATIONS.contains(name)) {
       boolean constraint = block.equals("constraints");
       libraries(constraint ? Kind.CONSTRAINT : Kind.DEPENDENCY, statement, project);

@@ -211,13 +211,25 @@ final class BuildSection {
     return delimiters;
   }
 
-  /** The nearest configuration replaces the others. */
+  /** Returns the encoding of the sources, as the compiler plugin looks it up. */
+  Optional<String> encoding() {
+    return option("maven-compiler-plugin", "default-compile", "encoding")
+        .findFirst()
+        .or(() -> pom.property("encoding").map(pom::expand))
+        .or(() -> pom.property("project.build.sourceEncoding").map(pom::expand));
+  }
+
   private Stream<String> resourceOption(String path) {
-    List<Plugin> plugins = plugin("maven-resources-plugin").toList();
+    return option("maven-resources-plugin", "default-resources", path);
+  }
+
+  /** The nearest configuration replaces the others. */
+  private Stream<String> option(String artifactId, String executionId, String path) {
+    List<Plugin> plugins = plugin(artifactId).toList();
     return Stream.<ConfigurationContainer>concat(
             plugins.stream()
                 .flatMap(plugin -> plugin.getExecutions().stream())
-                .filter(execution -> "default-resources".equals(execution.getId())),
+                .filter(execution -> executionId.equals(execution.getId())),
             plugins.stream())
         .map(each -> values(each, path).toList())
         .filter(list -> !list.isEmpty())

@@ -136,7 +136,8 @@ public final class MavenProjects {
         build.roots(),
         filtering.of(effective),
         Optional.ofNullable(pom.model().getArtifactId())
-            .map(name -> effective.expand(pom.coordinates())));
+            .map(name -> effective.expand(pom.coordinates())),
+        build.encoding());
   }
 
   /** Returns {@code stated} with the versions from the local repository, which take precedence. */

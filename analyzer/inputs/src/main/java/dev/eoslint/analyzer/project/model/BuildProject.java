@@ -16,6 +16,7 @@ import java.util.Set;
  * @param projectDependencies the folders of the projects that its main code depends on directly
  * @param roots its source, resource, test and output folders, and those of the modules it lists
  * @param id its group and name, as in {@code com.acme:orders}; empty if the build states no name
+ * @param encoding the name of the charset that it declares for its Java sources
  */
 public record BuildProject(
     String folder,
@@ -25,7 +26,8 @@ public record BuildProject(
     Libraries libraries,
     List<SourceLayout.Root> roots,
     List<ResourceFilter> filters,
-    Optional<String> id) {
+    Optional<String> id,
+    Optional<String> encoding) {
 
   /** Returns a project whose build file could not be read. */
   public static BuildProject unknown(String folder) {
@@ -37,6 +39,7 @@ public record BuildProject(
         new Libraries(Set.of(), Map.of()),
         List.of(),
         List.of(),
+        Optional.empty(),
         Optional.empty());
   }
 }
