@@ -95,7 +95,7 @@ final class Substance {
 
   private static Substance ofJava(SourceText text) {
     Tokens tokens = Tokens.of(text);
-    if (!tokens.areClosed()) {
+    if (tokens.unclosed().isPresent()) {
       return whole(text);
     }
     List<Part> parts = new ArrayList<>();

@@ -45,7 +45,7 @@ final class HostileJavaTextTest {
             + " });".repeat(depth)
             + CLOSE_TRANSACTION);
 
-    project.assertIncomplete("Hostile.java", "nested %d deep".formatted(depth));
+    project.assertIncomplete("Hostile.java", "nested more than 20 deep");
   }
 
   @Test

@@ -43,8 +43,7 @@ final class GeneratedSources {
         .map(
             text ->
                 new JavaFileParser()
-                    .parseDeclarations(new SourceText(qualifiedName + ".java", text), ignored -> {})
-                    .file())
+                    .parseDeclarations(new SourceText(qualifiedName + ".java", text)))
         .filter(file -> file.packageName().equals(ClassPath.packageOf(qualifiedName)));
   }
 

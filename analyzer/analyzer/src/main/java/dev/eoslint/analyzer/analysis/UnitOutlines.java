@@ -23,7 +23,7 @@ import java.util.Set;
 /** Finds the outlines of types in the jars, the schemas and the generated files of a unit. */
 final class UnitOutlines implements Outlines {
   private static final Derivation.Summary<MessageSchema> SCHEMA =
-      (file, text, later) -> MessageSchema.read(text.withoutComments().content());
+      (file, text) -> MessageSchema.read(text.withoutComments().content());
 
   private final ClassPath classPath;
   private final GeneratedSources generated;

@@ -42,7 +42,7 @@ public final class FindingKeys {
   private static final Pattern PLAIN_KEY = Pattern.compile("[\\w.\\[\\]-]{1,200}");
 
   private static final Derivation<Function<Site, Anchor>> ANCHORS =
-      (file, text, later) -> anchorsIn(file, text.forChecksums());
+      (file, text) -> anchorsIn(file, text.forChecksums());
 
   private FindingKeys() {}
 
@@ -86,8 +86,7 @@ public final class FindingKeys {
 
   private static Function<Site, Anchor> anchorsIn(SourceFile file, SourceText text) {
     if (file.kind() == FileKind.JAVA) {
-      List<TypeDeclaration> types =
-          new JavaFileParser().parseDeclarations(text, notice -> {}).file().types();
+      List<TypeDeclaration> types = new JavaFileParser().parseDeclarations(text).types();
       return site -> new Anchor(symbolIn(types, site).orElse(""), withoutComments(text, site));
     }
     if (KotlinText.isKotlin(file.path())) {

@@ -25,11 +25,11 @@ final class Marks {
   private static final List<String> PACKAGES =
       typeMarkers().map(TypeMarker::rootPackage).distinct().toList();
 
-  private static final Derivation<List<Mark>> IN_JAVA = (file, text, later) -> inJava(text);
+  private static final Derivation<List<Mark>> IN_JAVA = (file, text) -> inJava(text);
   private static final Derivation<List<Mark>> IN_OTHER_LANGUAGE =
-      (file, text, later) -> inOtherLanguage(file, text);
+      (file, text) -> inOtherLanguage(file, text);
   private static final Derivation<List<Mark>> IN_CONFIGURATION =
-      (file, text, later) -> inConfiguration(file, text);
+      (file, text) -> inConfiguration(file, text);
 
   private final SourceTree sources;
   private final Predicate<SourceFile> mayNameType;

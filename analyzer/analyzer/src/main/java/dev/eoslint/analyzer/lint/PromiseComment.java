@@ -44,7 +44,7 @@ record PromiseComment(Site site, Optional<String> word, Site scope) {
               + MARK
               + "\\w*+[ \\t]*+(?:\\[([^\\]\\r\\n]*+)\\])?");
 
-  private static final Derivation<List<PromiseComment>> IN_FILE = (file, text, later) -> in(text);
+  private static final Derivation<List<PromiseComment>> IN_FILE = (file, text) -> in(text);
 
   /**
    * Returns the comments of a tree.

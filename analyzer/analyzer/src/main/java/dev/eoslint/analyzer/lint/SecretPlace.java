@@ -34,7 +34,7 @@ record SecretPlace(Kind kind, Site site, String name, String text) {
     READS
   }
 
-  static final Derivation<List<SecretPlace>> IN_FILE = (file, text, later) -> in(file, text);
+  static final Derivation<List<SecretPlace>> IN_FILE = (file, text) -> in(file, text);
 
   private static final String LITERAL = "\"((?:[^\"\\\\\\n]++|\\\\.)*+)\"";
 

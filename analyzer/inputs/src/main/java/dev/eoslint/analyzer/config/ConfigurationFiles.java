@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 public final class ConfigurationFiles {
 
   private static final Derivation<Optional<ConfigFile>> CONTENT =
-      (file, text, later) -> ConfigReaders.read(file, text);
+      (file, text) -> ConfigReaders.read(file, text);
 
   private final SourceTree sources;
   private final Function<SourceFile, Optional<UnaryOperator<String>>> filters;

@@ -1,7 +1,5 @@
 package dev.eoslint.analyzer.source;
 
-import java.util.function.Consumer;
-
 /**
  * A computation that depends on the content of one file alone, such as parsing it. {@link
  * SourceTree#derived} keeps the result until the file changes, so an implementation is a constant
@@ -10,12 +8,8 @@ import java.util.function.Consumer;
 @FunctionalInterface
 public interface Derivation<T> {
 
-  /**
-   * Computes the result.
-   *
-   * @param later takes the problems that a lazy result meets after this call has returned
-   */
-  T from(SourceFile file, SourceText text, Consumer<Notice> later);
+  /** Computes the result. */
+  T from(SourceFile file, SourceText text);
 
   /**
    * A derivation whose results are cheap to compare. An edit that leaves the result equal does not

@@ -151,9 +151,7 @@ final class Revision {
   <T> T derived(Derivation<T> derivation) {
     return (T)
         derived
-            .computeIfAbsent(
-                derivation,
-                key -> new Deferred<>(() -> derivation.from(file, text(), notices::add)))
+            .computeIfAbsent(derivation, key -> new Deferred<>(() -> derivation.from(file, text())))
             .get();
   }
 

@@ -35,6 +35,9 @@ public record Method(
   /** The modifier of a method that the compiler or an annotation processor writes. */
   public static final String GENERATED = "<generated>";
 
+  /** The modifier of a method with a syntax error. */
+  public static final String UNREADABLE = "<unreadable>";
+
   /** The modifier of a method that has a {@code throws} clause. */
   public static final String THROWS = "throws";
 
@@ -86,18 +89,9 @@ public record Method(
     return variableArity ? count >= parameters.size() - 1 : count == parameters.size();
   }
 
-  /** Returns false where it can be told without parsing that no body holds {@code identifier}. */
-  public boolean mayMention(String identifier) {
-    return body.isPresent()
-        && (!(body.get().statements() instanceof DeferredStatements deferred)
-            || deferred.mayMention(identifier));
-  }
-
-  /** Returns whether its body only seems to be empty, because it could not be parsed. */
+  /** Returns whether a syntax error hides some of its statements. */
   public boolean isUnreadable() {
-    return body.isPresent()
-        && body.get().statements() instanceof DeferredStatements deferred
-        && deferred.isUnreadable();
+    return modifiers.contains(UNREADABLE);
   }
 
   public boolean hasAnnotation(String simpleName) {

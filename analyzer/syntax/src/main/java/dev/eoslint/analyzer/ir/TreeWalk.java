@@ -13,7 +13,6 @@ public final class TreeWalk {
   private final Consumer<Statement> statementVisitor;
   private final Consumer<Expression> visitor;
   private Predicate<Statement> enters = statement -> true;
-  private Predicate<Method> reads = method -> true;
 
   /** Creates a walk that shows each expression to {@code visitor} before its parts. */
   public TreeWalk(Consumer<Expression> visitor) {
@@ -77,26 +76,12 @@ public final class TreeWalk {
         });
   }
 
-  /**
-   * As {@link #find}, but skips methods that cannot hold {@code identifier}, which so need not be
-   * parsed.
-   */
-  public static <T> Stream<T> findMentioning(
-      String identifier, Class<T> form, TypeDeclaration type) {
-    return find(
-        form,
-        walk -> {
-          walk.reads = method -> method.mayMention(identifier);
-          walk.visit(type);
-        });
-  }
-
   /** Visits all code of {@code type}, member types included. */
   public void visit(TypeDeclaration type) {
     type.fields().forEach(field -> field.initialiser().ifPresent(this::visit));
     type.enumConstants().forEach(constant -> visitAll(constant.arguments()));
     type.initialisers().forEach(initialiser -> visit(initialiser.body()));
-    type.methods().stream().filter(reads).forEach(method -> method.body().ifPresent(this::visit));
+    type.methods().forEach(method -> method.body().ifPresent(this::visit));
     type.memberTypes().forEach(this::visit);
   }
 

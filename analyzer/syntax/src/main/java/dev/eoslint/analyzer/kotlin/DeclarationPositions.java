@@ -42,11 +42,7 @@ final class DeclarationPositions {
     this.text = kotlin.text();
     this.anchorsIn = anchorsIn;
     Declaration file = new Declaration("", "", 0, 0, text.content().length());
-    new JavaFileParser()
-        .parseDeclarations(java, notice -> {})
-        .file()
-        .types()
-        .forEach(type -> add(type, file));
+    new JavaFileParser().parseDeclarations(java).types().forEach(type -> add(type, file));
   }
 
   /** Returns the Kotlin for a declaration, its name, or anything in an annotation. */

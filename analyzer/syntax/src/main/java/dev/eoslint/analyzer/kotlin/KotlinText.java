@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  */
 public final class KotlinText {
   /** The outline of a file, kept until the file changes. */
-  public static final Derivation<KotlinText> OF_FILE = (file, text, later) -> new KotlinText(text);
+  public static final Derivation<KotlinText> OF_FILE = (file, text) -> new KotlinText(text);
 
   private static final String NAME = "(?:`[^`\\n]++`|[\\p{L}_][\\p{L}\\p{N}_]*+)";
   private static final Pattern PACKAGE =

@@ -8,7 +8,6 @@ import dev.eoslint.analyzer.knowledge.names.Folders;
 import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.source.Derivation;
 import dev.eoslint.analyzer.source.FileKind;
-import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceText;
 import dev.eoslint.analyzer.source.SourceTree;
@@ -22,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -135,16 +133,14 @@ public final class JavaProject {
     return type(new Reference(qualifiedName, ""));
   }
 
-  /**
-   * Returns the expressions of some files, but for the methods that cannot hold {@code identifier}.
-   */
-  Stream<TypedExpression> codeMentioning(String identifier, List<SourceFile> files) {
+  /** Returns the expressions of some files. */
+  Stream<TypedExpression> codeIn(List<SourceFile> files) {
     return files.stream()
         .flatMap(file -> typesIn(file).stream())
         .filter(type -> type.outer().isEmpty())
         .flatMap(
             type ->
-                TreeWalk.findMentioning(identifier, Expression.class, type.declaration())
+                TreeWalk.find(Expression.class, type.declaration())
                     .map(code -> new TypedExpression(code, type)));
   }
 
@@ -370,7 +366,7 @@ public final class JavaProject {
   private record Spells(String name) implements Derivation.Summary<Boolean> {
 
     @Override
-    public Boolean from(SourceFile file, SourceText text, Consumer<Notice> later) {
+    public Boolean from(SourceFile file, SourceText text) {
       return text.mentions(name);
     }
   }

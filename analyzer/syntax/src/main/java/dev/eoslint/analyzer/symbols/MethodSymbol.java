@@ -78,19 +78,17 @@ public record MethodSymbol(TypeSymbol owner, Method declaration) {
 
   /** Returns whether its body names a field, by {@link TypedExpression#mayName}. */
   public boolean mayUse(TypeSymbol.FieldSymbol field) {
-    return declaration.mayMention(field.declaration().name())
-        && partsOf(Expression.class).anyMatch(code -> code.mayName(field));
+    return partsOf(Expression.class).anyMatch(code -> code.mayName(field));
   }
 
   /** Returns whether its body has a call of {@code callee}, by {@link TypedExpression#mayCall}. */
   public boolean mayCall(MethodSymbol callee) {
-    return declaration.mayMention(callee.nameInCalls())
-        && partsOf(Expression.class).anyMatch(code -> code.mayCall(callee));
+    return partsOf(Expression.class).anyMatch(code -> code.mayCall(callee));
   }
 
   /** Returns the calls, creations and method references in some files that may run it. */
   public Stream<TypedExpression> callsIn(List<SourceFile> files) {
-    return owner.project().codeMentioning(nameInCalls(), files).filter(code -> code.mayCall(this));
+    return owner.project().codeIn(files).filter(code -> code.mayCall(this));
   }
 
   /** Returns the same for its own file, and for those that may use its class. */

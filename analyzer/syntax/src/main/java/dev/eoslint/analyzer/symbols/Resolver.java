@@ -97,7 +97,7 @@ final class Resolver {
         owner.file().types().stream()
             .flatMap(
                 type ->
-                    TreeWalk.findMentioning(declared.name(), Expression.class, type)
+                    TreeWalk.find(Expression.class, type)
                         .map(
                             code ->
                                 new TypedExpression(
@@ -109,7 +109,7 @@ final class Resolver {
                 .filter(file -> !file.path().equals(owner.file().path()))
                 .toList();
     return new Resolution<>(
-        Stream.concat(near, owner.project().codeMentioning(declared.name(), others))
+        Stream.concat(near, owner.project().codeIn(others))
             .filter(code -> code.assigned().filter(target -> target.mayName(field)).isPresent())
             .toList(),
         confined && !injected);

@@ -91,12 +91,7 @@ record TypeNames(JavaProject project) {
     }
     List<TypeDeclaration> found =
         Stream.concat(
-                from.declaration().methods().stream()
-                    .filter(
-                        method ->
-                            Stream.of("class ", "record ", "enum ", "interface ")
-                                .anyMatch(keyword -> method.mayMention(keyword + name)))
-                    .flatMap(method -> method.body().stream()),
+                from.declaration().methods().stream().flatMap(method -> method.body().stream()),
                 from.declaration().initialValues())
             .flatMap(body -> from.localTypesIn(body).stream())
             .filter(type -> type.name().equals(name))

@@ -440,12 +440,12 @@ public final class TypeSymbol {
             .allMatch(user -> user.equals(this) || heirs.contains(user));
   }
 
-  /** Returns the methods that may use its member {@code name}, without parsing any body. */
+  /** Returns the methods that may use its member {@code name}, by the files that mention it. */
   public Stream<MethodSymbol> possibleUsersOf(String name) {
     return filesMentioning(name)
         .flatMap(source -> project.typesIn(source).stream())
         .flatMap(TypeSymbol::declaredMethods)
-        .filter(user -> user.declaration().mayMention(name));
+        .filter(user -> user.declaration().body().isPresent());
   }
 
   /** Returns its own file, and unless the member is private, the others that may use it. */

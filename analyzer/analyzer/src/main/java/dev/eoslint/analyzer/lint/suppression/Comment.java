@@ -1,6 +1,6 @@
 package dev.eoslint.analyzer.lint.suppression;
 
-import dev.eoslint.analyzer.frontend.java.scan.JavaScanner;
+import dev.eoslint.analyzer.frontend.java.scan.Tokens;
 import dev.eoslint.analyzer.kotlin.KotlinText;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.SourceText;
@@ -20,9 +20,9 @@ public record Comment(SourceText text, int start, int end) {
   /** Returns the comments of a Java file by the offsets at which they start, in order. */
   public static Map<Integer, Comment> inJava(SourceText text) {
     Map<Integer, Comment> comments = new LinkedHashMap<>();
-    JavaScanner.scan(text).comments().stream()
-        .map(site -> at(site, text))
-        .forEach(comment -> comments.put(comment.start(), comment));
+    Tokens.of(text)
+        .comments()
+        .forEach(span -> comments.put(span.start(), new Comment(text, span.start(), span.end())));
     return comments;
   }
 
@@ -45,13 +45,6 @@ public record Comment(SourceText text, int start, int end) {
         .map(comment -> comment.content().replaceAll("^/[/*]+|\\*/$", "").strip())
         .findFirst()
         .orElse("");
-  }
-
-  private static Comment at(Site site, SourceText text) {
-    return new Comment(
-        text,
-        text.offset(site.startLine(), site.startColumn()),
-        text.offset(site.endLine(), site.endColumn()));
   }
 
   /** Returns the 1-based line of its first character. */

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 public record SuppressionReader(SourceTree sources) {
 
   private static final Derivation<List<Suppression>> IN_FILE =
-      (file, text, later) -> in(file.kind(), text);
+      (file, text) -> in(file.kind(), text);
 
   /**
    * Returns the suppressions in files that matter and in those of {@code alsoIn}, in the order of

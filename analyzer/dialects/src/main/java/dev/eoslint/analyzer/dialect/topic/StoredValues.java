@@ -63,13 +63,12 @@ final class StoredValues {
     if (!follows(field.declaration())) {
       return;
     }
-    String name = field.declaration().name();
     field
         .declaration()
         .initialiser()
         .filter(value -> !value.isNull())
         .ifPresent(value -> found.add(evaluated(value, field.owner())));
-    for (MethodSymbol method : users(field.owner(), name)) {
+    for (MethodSymbol method : users(field.owner())) {
       method
           .find(Expression.Assignment.class)
           .filter(assignment -> method.part(assignment.target()).mayName(field))
@@ -117,8 +116,7 @@ final class StoredValues {
     if (!follows(declared.parameters().get(index))) {
       return;
     }
-    for (MethodSymbol caller :
-        users(callee.owner(), declared.isConstructor() ? "" : declared.name())) {
+    for (MethodSymbol caller : users(callee.owner())) {
       argumentsOfCalls(callee, caller)
           .filter(arguments -> arguments.size() == declared.parameters().size())
           .forEach(arguments -> add(arguments.get(index), caller));
@@ -141,15 +139,15 @@ final class StoredValues {
             .map(Statement.ConstructorCall::arguments));
   }
 
-  /** Returns the methods that may use a member of {@code type}; any member for the empty name. */
-  private static List<MethodSymbol> users(TypeSymbol type, String member) {
+  /** Returns the methods that may use a member of {@code type}. */
+  private static List<MethodSymbol> users(TypeSymbol type) {
     JavaProject project = type.project();
     return type.outer().orElse(type).lineage().stream()
         .flatMap(known -> project.filesContaining(known.declaration().name()).stream())
         .distinct()
         .flatMap(file -> project.typesIn(file).stream())
         .flatMap(TypeSymbol::declaredMethods)
-        .filter(method -> member.isEmpty() || method.declaration().mayMention(member))
+        .filter(method -> method.declaration().body().isPresent())
         .toList();
   }
 

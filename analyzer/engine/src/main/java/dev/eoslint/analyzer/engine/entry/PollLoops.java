@@ -33,11 +33,11 @@ record PollLoops(ClientCallers callers, Function<MethodSymbol, List<TypeSymbol>>
     Set<MethodSymbol> loops = new LinkedHashSet<>();
     Set<MethodSymbol> seen = new HashSet<>();
     Deque<MethodSymbol> open = new ArrayDeque<>();
-    methodsOf(types, "poll").filter(this::pollsOnce).forEach(open::add);
+    methodsOf(types).filter(this::pollsOnce).forEach(open::add);
     while (!open.isEmpty() && seen.size() < MOST_METHODS) {
       MethodSymbol callee = open.remove();
       if (seen.add(callee)) {
-        methodsOf(users.apply(callee), callee.declaration().name())
+        methodsOf(users.apply(callee))
             .filter(caller -> caller.mayCall(callee))
             .forEach(
                 caller ->
@@ -48,9 +48,9 @@ record PollLoops(ClientCallers callers, Function<MethodSymbol, List<TypeSymbol>>
     return loops;
   }
 
-  private static Stream<MethodSymbol> methodsOf(List<TypeSymbol> types, String mentioned) {
+  private static Stream<MethodSymbol> methodsOf(List<TypeSymbol> types) {
     return types.stream()
-        .flatMap(type -> type.declaredMethods(method -> method.mayMention(mentioned)));
+        .flatMap(type -> type.declaredMethods(method -> method.body().isPresent()));
   }
 
   private boolean pollsOnce(MethodSymbol method) {

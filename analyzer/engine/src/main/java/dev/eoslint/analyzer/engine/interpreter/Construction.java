@@ -232,7 +232,7 @@ record Construction(Interpreter interpreter) {
         && at.state().objects(self, Instance.class).stream()
             .flatMap(it -> it.type().lineage().stream())
             .flatMap(it -> it.declaration().methods().stream())
-            .filter(method -> !method.isConstructor() && method.mayMention(field.name()))
+            .filter(method -> !method.isConstructor() && method.body().isPresent())
             .anyMatch(method -> assignsIfNull(method, field.name()));
   }
 

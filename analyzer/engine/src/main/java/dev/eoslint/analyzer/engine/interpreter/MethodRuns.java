@@ -19,6 +19,7 @@ import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TypeName;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.ArrayList;
@@ -83,7 +84,10 @@ final class MethodRuns {
 
     boolean tooDeep = at.frame().entered().size() >= DEEPEST;
     Optional<AbstractValue> result;
-    if (tooDeep || method.declaration().isUnreadable()) {
+    // What is left of a broken method can still show a mistake in a file about Kafka.
+    if (tooDeep
+        || (method.declaration().isUnreadable()
+            && method.owner().source().filter(SourceFile::matters).isEmpty())) {
       result = Optional.empty();
     } else if (interpreter.laterChanges().writes().isLazyGetter(method)) {
       // All holders share the code of Lazy.get(), so one long computation must not prune the

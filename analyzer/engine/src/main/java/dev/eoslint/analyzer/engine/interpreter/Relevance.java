@@ -102,11 +102,9 @@ final class Relevance {
     Method declared = method.declaration();
     return isSettings(declared.returnType())
         || declared.parameters().stream().anyMatch(parameter -> isSettings(parameter.type()))
-        || method.owner().declaration().fields().stream()
-            .anyMatch(
-                field ->
-                    field.type().simpleName().equals("Properties")
-                        && declared.mayMention(field.name()));
+        || (declared.body().isPresent()
+            && method.owner().declaration().fields().stream()
+                .anyMatch(field -> field.type().simpleName().equals("Properties")));
   }
 
   static boolean isSettings(TypeName type) {

@@ -59,8 +59,7 @@ final class FieldUses {
   private void inType(TypeSymbol type) {
     for (Method method : type.declaration().methods()) {
       // Generated accessors exist whether or not anything calls them.
-      if (method.mayMention(field.declaration().name())
-          && (method.isConstructor() || !method.isGenerated())) {
+      if (method.isConstructor() || !method.isGenerated()) {
         method.body().ifPresent(body -> inBody(body, method.isConstructor(), type));
       }
     }

@@ -157,9 +157,7 @@ public final class FieldWrites {
                 field
                     .owner()
                     .declaredMethods(
-                        method ->
-                            method.parameters().isEmpty()
-                                && method.mayMention(field.declaration().name()))
+                        method -> method.parameters().isEmpty() && method.body().isPresent())
                     .anyMatch(getter -> isOnlyWriter(getter, field)));
   }
 
@@ -249,16 +247,16 @@ public final class FieldWrites {
         owner.filesThatMayUse(member, modifiers).stream()
             .flatMap(file -> owner.project().typesIn(file).stream());
     return (owner.source().isEmpty() ? Stream.concat(Stream.of(owner), types) : types)
-        .flatMap(type -> usesIn(type, member))
+        .flatMap(FieldWrites::usesIn)
         .filter(
             use -> isUse.test(new TypedExpression(use.expression(), use.in())) && !constructs(use));
   }
 
-  private static Stream<Use> usesIn(TypeSymbol type, String member) {
+  private static Stream<Use> usesIn(TypeSymbol type) {
     return Stream.concat(
         type.declaration().initialValues().flatMap(code -> partsOf(code, type, Optional.empty())),
         type.declaration().methods().stream()
-            .filter(method -> method.mayMention(member))
+            .filter(method -> method.body().isPresent())
             .flatMap(method -> partsOf(method.body().orElseThrow(), type, Optional.of(method))));
   }
 

@@ -28,8 +28,7 @@ public final class PollLoops {
 
   /** Returns whether {@code method} itself has such a loop. */
   public static boolean isIn(MethodSymbol method) {
-    return method.owner().declaration().methods().stream().anyMatch(it -> it.mayMention("poll"))
-        && method.declaration().body().filter(new PollLoops(method.owner())::hasLoop).isPresent();
+    return method.declaration().body().filter(new PollLoops(method.owner())::hasLoop).isPresent();
   }
 
   /** Returns whether {@code method} or one of its helpers has such a loop. */

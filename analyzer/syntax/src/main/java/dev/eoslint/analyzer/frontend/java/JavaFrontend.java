@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.frontend.java.simplify.Simplifier;
 import dev.eoslint.analyzer.frontend.java.sketch.MissingImports;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.JavaFile;
+import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.Derivation;
@@ -23,14 +24,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Parses Java files on demand. Front ends over the same revision of a file share its tree. */
 public final class JavaFrontend implements Frontend {
 
   private static final Derivation.Summary<Written> WRITTEN =
-      (file, text, later) -> written(file, Tokens.of(text));
+      (file, text) -> written(file, Tokens.of(text));
 
   private final SourceTree sources;
   private final Map<String, ParsedJava> parsed = new ConcurrentHashMap<>();
@@ -39,21 +39,39 @@ public final class JavaFrontend implements Frontend {
   /** What a file declares, and the imports that it seems to lack. */
   private record Written(Declarations declarations, List<JavaFile.Import> missing) {}
 
-  /** Of a file that does not mention Kafka, few method bodies are ever needed. */
   private record Tree(List<JavaFile.Import> assumed) implements Derivation<ParsedJava> {
     @Override
-    public ParsedJava from(SourceFile file, SourceText text, Consumer<Notice> later) {
+    public ParsedJava from(SourceFile file, SourceText text) {
       JavaFileParser parser = new JavaFileParser(assumed);
+      ParsedJava whole = parser.parse(text);
+      // A Kafka client of which a whole method is missing would seem to lack its commits.
       ParsedJava parsed =
-          file.matters() ? parser.parse(text) : parser.parseDeclarations(text, later);
-      return new ParsedJava(Simplifier.simplified(parsed.file()), parsed.notices());
+          whole.notices().isEmpty() || file.matters() ? whole : parser.parseByMethods(text);
+      // A decompiler writes some methods that do not parse. A call of one counts as unknown code.
+      boolean isHelper = file.isInLibrary() && !file.matters();
+      return new ParsedJava(
+          Simplifier.simplified(parsed.file()),
+          parsed.notices().stream()
+              .filter(notice -> !isHelper || !isInMethod(notice.site(), parsed.file().types()))
+              .limit(1)
+              .toList());
+    }
+
+    private static boolean isInMethod(Site site, List<TypeDeclaration> types) {
+      return types.stream()
+          .anyMatch(
+              type ->
+                  isInMethod(site, type.memberTypes())
+                      || type.methods().stream()
+                          .anyMatch(
+                              method -> method.isUnreadable() && method.site().contains(site)));
     }
   }
 
   private record Use(Set<String> names) implements Derivation.Summary<Boolean> {
 
     @Override
-    public Boolean from(SourceFile file, SourceText text, Consumer<Notice> later) {
+    public Boolean from(SourceFile file, SourceText text) {
       return containOneOf(Tokens.of(text), names);
     }
   }
@@ -147,10 +165,7 @@ public final class JavaFrontend implements Frontend {
     return tokens.containOneOf(sought);
   }
 
-  /**
-   * Returns what could not be parsed so far, in natural order. A method body that is parsed later
-   * reports to the source tree.
-   */
+  /** Returns what could not be parsed so far, in natural order. */
   public List<Notice> notices() {
     return parsed.values().stream().flatMap(tree -> tree.notices().stream()).sorted().toList();
   }

@@ -80,7 +80,7 @@ final class ScriptSources {
     Variable variable = symbol.declaration();
     TypeSymbol in = symbol.owner();
     Stream<TypedExpression> ofSetters =
-        TreeWalk.findMentioning(variable.name(), Expression.Call.class, in.declaration())
+        TreeWalk.find(Expression.Call.class, in.declaration())
             .filter(call -> SETTERS.contains(call.name()))
             .map(call -> new TypedExpression(call, in))
             .filter(call -> call.receiver().filter(script -> script.names(variable)).isPresent())

@@ -255,6 +255,9 @@ record DeclarationReader(Conversion conversion) {
             .getThrownExceptions()
             .forEach(type -> modifiers.add(Method.throwing(type.asString())));
       }
+      if (conversion.hasSyntaxError(callable)) {
+        modifiers.add(Method.UNREADABLE);
+      }
       return new Method(
           conversion.site(callable),
           conversion.site(callable.getName()),

@@ -3,7 +3,6 @@ package dev.eoslint.analyzer.frontend.java.parse;
 import com.github.javaparser.Position;
 import com.github.javaparser.Range;
 import dev.eoslint.analyzer.frontend.java.scan.Preamble;
-import dev.eoslint.analyzer.frontend.java.scan.Span;
 import dev.eoslint.analyzer.frontend.java.scan.Tokens;
 import dev.eoslint.analyzer.frontend.java.sketch.Fragment;
 import dev.eoslint.analyzer.frontend.java.sketch.UndeclaredField;
@@ -11,13 +10,11 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.SourceText;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.IntUnaryOperator;
 
 /**
- * The text that JavaParser gets for a part of a file, with the mapping back to file positions.
+ * The text that JavaParser gets for some tokens, with the mapping back to file positions.
  *
  * <p>Comments and indentation are dropped, since they cost the parser as much as code, and Unicode
  * escapes are translated.
@@ -25,52 +22,34 @@ import java.util.function.IntUnaryOperator;
 final class Excerpt {
   static final String FRAGMENT_CLASS = "$Fragment";
 
-  private final SourceText file;
+  private final Tokens tokens;
   private final SourceText text;
-  private final IntUnaryOperator startInFile;
-  private final IntUnaryOperator endInFile;
-  private final List<Integer> arrowBlocks;
+  private final int[] tokenAt;
+  private final List<Integer> emptied;
   private final int tokenCount;
 
-  private Excerpt(Tokens tokens) {
-    file = tokens.source();
-    text = file;
-    startInFile = offset -> offset;
-    endInFile = offset -> Math.min(offset + 1, file.content().length());
-    arrowBlocks = List.of();
-    tokenCount = tokens.count();
-  }
-
   private Excerpt(Builder built) {
-    file = built.tokens.source();
-    text = new SourceText(file.path(), built.text.toString());
-    startInFile = offset -> built.tokens.start(built.tokenAt[offset]);
-    endInFile = offset -> built.tokens.end(built.tokenAt[offset]);
-    arrowBlocks = List.copyOf(built.arrowBlocks);
+    tokens = built.tokens;
+    text = new SourceText(file().path(), built.text.toString());
+    tokenAt = built.tokenAt;
+    emptied = List.copyOf(built.emptied);
     tokenCount = built.tokenCount;
-  }
-
-  /** Returns a file as it is written. */
-  static Excerpt verbatim(Tokens tokens) {
-    return new Excerpt(tokens);
   }
 
   /**
    * Returns the tokens from {@code first} to before {@code end}.
    *
-   * @param emptied blocks of which only the braces are kept, like those after an arrow
+   * @param blocks the opening tokens of blocks of which only the braces are kept
    */
-  static Excerpt of(Tokens tokens, int first, int end, Set<Span> emptied) {
-    Set<Integer> emptiedStarts = new HashSet<>();
-    emptied.forEach(block -> emptiedStarts.add(block.start()));
-    Builder builder = new Builder(tokens);
-    builder.addAll(first, end, emptiedStarts);
+  static Excerpt of(Tokens tokens, int first, int end, Set<Integer> blocks) {
+    Builder builder = new Builder(tokens, blocks);
+    builder.addAll(first, end);
     return new Excerpt(builder);
   }
 
   /** Returns a fragment as a class. What is added to it has the position of the nearest token. */
-  static Excerpt of(Tokens tokens, Preamble preamble, Fragment fragment) {
-    Builder builder = new Builder(tokens);
+  static Excerpt of(Tokens tokens, Preamble preamble, Fragment fragment, Set<Integer> blocks) {
+    Builder builder = new Builder(tokens, blocks);
     builder.insert("class " + FRAGMENT_CLASS + "{", preamble.end());
     for (UndeclaredField field : UndeclaredField.in(fragment, tokens, preamble)) {
       builder.insert(field.type() + " " + field.name() + ";", field.token());
@@ -78,24 +57,20 @@ final class Excerpt {
     for (Fragment.Part member : fragment.members()) {
       // A private method would be dead code, as its callers were not pasted.
       int first = member.first() + (tokens.is(member.first(), "private") ? 1 : 0);
-      builder.addAll(first, member.last() + 1, Set.of());
+      builder.addAll(first, member.last() + 1);
     }
     List<Fragment.Part> statements = fragment.statements();
     if (!statements.isEmpty()) {
       builder.insert(" void main() throws Exception {", statements.get(0).first());
-      statements.forEach(part -> builder.addAll(part.first(), part.last() + 1, Set.of()));
+      statements.forEach(part -> builder.addAll(part.first(), part.last() + 1));
       builder.insert("}", statements.get(statements.size() - 1).last());
     }
     builder.insert("}", tokens.count() - 1);
     return new Excerpt(builder);
   }
 
-  static Excerpt ofBlock(Tokens tokens, int opening) {
-    return of(tokens, opening, tokens.partner(opening, '}') + 1, Set.of());
-  }
-
   SourceText file() {
-    return file;
+    return tokens.source();
   }
 
   String text() {
@@ -106,52 +81,46 @@ final class Excerpt {
     return tokenCount;
   }
 
-  /** Returns the opening tokens of the lambda and case blocks that were left empty. */
-  List<Integer> arrowBlocks() {
-    return arrowBlocks;
+  /** Returns the opening tokens of the blocks that were left empty. */
+  List<Integer> emptied() {
+    return emptied;
   }
 
-  /** A range includes its last character; a span ends after it. */
-  Span span(Range range) {
-    int start = startInFile.applyAsInt(offset(range.begin));
-    return new Span(start, Math.max(start, endInFile.applyAsInt(offset(range.end))));
+  /** Returns the token of the file at a position of the text. */
+  int tokenAt(Position position) {
+    return tokenAt[text.offset(position.line, position.column)];
   }
 
   Site site(Range range) {
-    Span span = span(range);
-    return file.site(span.start(), span.end());
-  }
-
-  private int offset(Position position) {
-    return text.offset(position.line, position.column);
+    int start = tokens.start(tokenAt(range.begin));
+    return file().site(start, Math.max(start, tokens.end(tokenAt(range.end))));
   }
 
   private static final class Builder {
     private final Tokens tokens;
     private final LocalEnums enums;
     private final StringBuilder text = new StringBuilder();
-    private final List<Integer> arrowBlocks = new ArrayList<>();
+    private final Set<Integer> blocks;
+    private final List<Integer> emptied = new ArrayList<>();
 
     /** The token of each character of the text, and of its end. */
     private int[] tokenAt = new int[256];
 
     private int tokenCount;
 
-    Builder(Tokens tokens) {
+    Builder(Tokens tokens, Set<Integer> blocks) {
       this.tokens = tokens;
+      this.blocks = blocks;
       this.enums = new LocalEnums(tokens);
     }
 
-    void addAll(int first, int end, Set<Integer> emptiedStarts) {
+    void addAll(int first, int end) {
       int token = first;
       while (token < end) {
         add(token);
-        boolean opensBlock = token > first && tokens.kind(token) == '{';
-        if (opensBlock && emptiedStarts.contains(tokens.start(token))) {
-          token = tokens.partner(token, '}');
-        } else if (opensBlock && tokens.endsArrow(token - 1)) {
-          arrowBlocks.add(token);
-          token = tokens.partner(token, '}');
+        if (token > first && tokens.kind(token) == '{' && blocks.contains(token)) {
+          emptied.add(token);
+          token = Math.max(token + 1, tokens.partner(token, '}'));
         } else {
           token++;
         }

@@ -1,10 +1,16 @@
 package dev.eoslint.analyzer.frontend.java.parse;
 
+import dev.eoslint.analyzer.frontend.java.scan.Outline;
+import dev.eoslint.analyzer.frontend.java.scan.Preamble;
+import dev.eoslint.analyzer.frontend.java.scan.Tokens;
+import dev.eoslint.analyzer.frontend.java.sketch.Fragment;
 import dev.eoslint.analyzer.ir.JavaFile;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.SourceText;
+import java.util.HashSet;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * Parses Java files on the calling thread, which needs a deep stack for long expressions. The
@@ -52,8 +58,11 @@ public final class JavaFileParser {
       }
       """;
 
-  /** Up to this many characters, a body costs less than to come back for it. */
-  private static final int SHORT_BODY = 60;
+  private enum Bodies {
+    IN_PLACE,
+    APART,
+    SKIPPED
+  }
 
   private final List<JavaFile.Import> assumed;
 
@@ -69,18 +78,54 @@ public final class JavaFileParser {
 
   /** Parses {@code text}; what is not understood becomes a notice. */
   public ParsedJava parse(SourceText text) {
-    return new FileParsing(text, assumed, notice -> {}).parse(body -> false);
+    Tokens tokens = Tokens.of(text);
+    // Generated classes, such as those of Protobuf, get this large.
+    return parse(tokens, tokens.count() > JavaSyntax.MAX_TOKENS ? Bodies.APART : Bodies.IN_PLACE);
   }
 
   /**
-   * Parses the declarations in {@code text}, and the body of a method when somebody looks at its
-   * statements.
-   *
-   * @param later takes the notice of a body that is not understood, on the thread that reads it
+   * Parses each method of {@code text} on its own. JavaParser loses a whole file at some errors,
+   * such as one in a switch, which then cost only their method.
    */
-  public ParsedJava parseDeclarations(SourceText text, Consumer<Notice> later) {
-    return new FileParsing(text, assumed, later)
-        .parse(body -> body.end() - body.start() > SHORT_BODY);
+  public ParsedJava parseByMethods(SourceText text) {
+    return parse(Tokens.of(text), Bodies.APART);
+  }
+
+  /** Parses the declarations in {@code text}, and leaves the bodies of its methods empty. */
+  public JavaFile parseDeclarations(SourceText text) {
+    return parse(Tokens.of(text), Bodies.SKIPPED).file();
+  }
+
+  private ParsedJava parse(Tokens tokens, Bodies bodies) {
+    Nesting nesting = new Nesting(tokens);
+    Optional<Notice> refusal = tokens.unclosed().map(SyntaxErrors::lexical).or(nesting::measure);
+    if (refusal.isPresent()) {
+      return new ParsedJava(
+          new JavaFile(tokens.source().path(), "", List.of(), List.of()), List.of(refusal.get()));
+    }
+    Outline outline = Outline.of(tokens);
+    Preamble preamble = outline.preamble().with(assumed);
+    Set<Integer> apart = new HashSet<>(nesting.blocksApart());
+    if (bodies == Bodies.APART) {
+      apart.addAll(outline.bodies());
+    }
+    // Beside the file's own class, or a class that is broken, stray code is a syntax error.
+    return fragmentIn(tokens, outline)
+        .map(fragment -> new JavaSyntax(tokens, preamble, apart).fragment(fragment))
+        .filter(parsed -> parsed.notices().isEmpty() || outline.types().isEmpty())
+        .orElseGet(
+            () ->
+                new JavaSyntax(tokens, preamble, apart)
+                    .file(bodies == Bodies.SKIPPED ? outline.bodies() : Set.of()));
+  }
+
+  private static Optional<Fragment> fragmentIn(Tokens tokens, Outline outline) {
+    String name = JavaSyntax.classNameOf(tokens.source().path());
+    return name.equals("module-info")
+            || name.equals("package-info")
+            || outline.types().stream().anyMatch(type -> type.name().equals(name))
+        ? Optional.empty()
+        : Fragment.of(tokens, outline.preamble().end());
   }
 
   /** Parses some lines, so that all that parses is loaded when the first file comes. */

@@ -10,7 +10,6 @@ import com.github.javaparser.ast.body.ClassOrInterfaceDeclaration;
 import dev.eoslint.analyzer.frontend.java.generated.GeneratedMembers;
 import dev.eoslint.analyzer.frontend.java.scan.ModuleImports;
 import dev.eoslint.analyzer.frontend.java.scan.Preamble;
-import dev.eoslint.analyzer.frontend.java.scan.Span;
 import dev.eoslint.analyzer.frontend.java.scan.Tokens;
 import dev.eoslint.analyzer.frontend.java.sketch.Fragment;
 import dev.eoslint.analyzer.ir.JavaFile;
@@ -19,47 +18,52 @@ import dev.eoslint.analyzer.knowledge.names.Folders;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.Notice;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
-import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
-/**
- * Runs JavaParser on one file or one deferred body.
- *
- * <p>JavaParser's lookahead is exponential in the nesting of lambdas, so each block after an arrow
- * is cut out and parsed on its own.
- */
+/** Runs JavaParser on one file. */
 final class JavaSyntax {
 
-  /** JavaParser needs several hundred bytes of heap per token. */
+  /** JavaParser needs several hundred bytes of heap for each token of a call. */
   static final int MAX_TOKENS = 150_000;
 
   private final Tokens tokens;
   private final Preamble preamble;
+  private final Set<Integer> apart;
   private final List<Notice> problems = new ArrayList<>();
-  private int parsedTokens;
 
-  JavaSyntax(Tokens tokens, Preamble preamble) {
+  /**
+   * Prepares one parse.
+   *
+   * @param apart the opening tokens of the blocks that get a call of their own
+   */
+  JavaSyntax(Tokens tokens, Preamble preamble, Set<Integer> apart) {
     this.tokens = tokens;
     this.preamble = preamble;
+    this.apart = apart;
   }
 
   /**
-   * Parses a file whose brackets are balanced.
+   * Parses the file.
    *
-   * @param deferred the statements of the bodies to skip
+   * @param skipped the opening tokens of the bodies that stay empty
    */
-  ParsedJava file(Map<Span, List<Statement>> deferred) {
-    return file(Excerpt.of(tokens, preamble.end(), tokens.count(), deferred.keySet()), deferred);
+  ParsedJava file(Set<Integer> skipped) {
+    Set<Integer> emptied = new HashSet<>(apart);
+    emptied.addAll(skipped);
+    return file(Excerpt.of(tokens, preamble.end(), tokens.count(), emptied));
   }
 
   /** Parses code that stands outside of any class. */
   ParsedJava fragment(Fragment fragment) {
-    return file(Excerpt.of(tokens, preamble, fragment), Map.of());
+    return file(Excerpt.of(tokens, preamble, fragment, apart));
   }
 
   /** Returns the name of the class that a file is expected to declare. */
@@ -68,83 +72,69 @@ final class JavaSyntax {
     return name.lastIndexOf('.') > 0 ? name.substring(0, name.lastIndexOf('.')) : name;
   }
 
-  /** Parses a file in one piece, exactly as it is written. */
-  ParsedJava verbatim() {
-    return file(Excerpt.verbatim(tokens), Map.of());
-  }
-
-  /** Parses a block; empty, with one notice to {@code errors}, if any part of it is unreadable. */
-  Optional<List<Statement>> body(Consumer<Notice> errors) {
-    List<Statement> statements = block(0);
-    firstProblem().ifPresent(errors);
-    return problems.isEmpty() ? Optional.of(statements) : Optional.empty();
-  }
-
-  private ParsedJava file(Excerpt excerpt, Map<Span, List<Statement>> deferred) {
+  private ParsedJava file(Excerpt excerpt) {
     JavaFile file =
         this.<CompilationUnit, JavaFile>parse(
-                excerpt, JavaParser::parse, unit -> convert(unit, excerpt, deferred))
+                excerpt,
+                Site.startOf(excerpt.file().path()),
+                JavaParser::parse,
+                unit -> convert(unit, excerpt))
             .orElseGet(() -> new JavaFile(excerpt.file().path(), "", List.of(), List.of()));
-    return new ParsedJava(file, firstProblem().stream().toList());
+    return new ParsedJava(
+        file, problems.stream().sorted(Comparator.comparing(Notice::site)).toList());
   }
 
   private List<Statement> block(int opening) {
-    Excerpt excerpt = Excerpt.ofBlock(tokens, opening);
+    Excerpt excerpt = Excerpt.of(tokens, opening, tokens.partner(opening, '}') + 1, apart);
     return parse(
             excerpt,
+            tokens.source().site(tokens.start(opening), tokens.end(opening)),
             JavaParser::parseBlock,
-            block -> conversion(excerpt, preamble.imports(), Map.of()).body(block).statements())
+            block -> conversion(excerpt, preamble.imports()).body(block).statements())
         .orElse(List.of());
   }
 
+  /** Makes one call of the parser. A failure without a place of its own is at {@code start}. */
   private <N, T> Optional<T> parse(
       Excerpt excerpt,
+      Site start,
       BiFunction<JavaParser, String, ParseResult<N>> rule,
       Function<N, T> convert) {
-    parsedTokens += excerpt.tokenCount();
-    if (parsedTokens > MAX_TOKENS) {
-      return refuse("it has more than " + MAX_TOKENS + " tokens");
+    if (excerpt.tokenCount() > MAX_TOKENS) {
+      return refuse(start, "it has more than " + MAX_TOKENS + " tokens");
     }
     try {
       ParseResult<N> result = rule.apply(new JavaParser(configuration()), excerpt.text());
-      if (!result.getProblems().isEmpty()) {
-        problems.add(SyntaxErrors.notice(result.getProblem(0), excerpt));
-      }
+      // A recovery that fails adds a problem without a place.
+      result.getProblems().stream()
+          .filter(
+              problem -> problem.getLocation().isPresent() || problem.equals(result.getProblem(0)))
+          .forEach(problem -> problems.add(SyntaxErrors.notice(problem, excerpt)));
       return result.getResult().map(convert);
     } catch (StackOverflowError tooDeep) {
-      return refuse("it is nested too deeply");
+      return refuse(start, "it is nested too deeply");
     } catch (RuntimeException | AssertionError failure) {
       // JavaParser's error recovery can leave incomplete nodes, which its own assertions reject.
-      return refuse(failure.getClass().getSimpleName());
+      return refuse(start, failure.getClass().getSimpleName());
     }
   }
 
-  private <T> Optional<T> refuse(String reason) {
+  private <T> Optional<T> refuse(Site start, String reason) {
     problems.add(
         new Notice(
-            Notice.Level.INCOMPLETE,
-            Site.startOf(tokens.source().path()),
-            "The file could not be parsed: " + reason + "."));
+            Notice.Level.INCOMPLETE, start, "The file could not be parsed: " + reason + "."));
     return Optional.empty();
   }
 
-  private Optional<Notice> firstProblem() {
-    return problems.stream().sorted().findFirst();
+  private Conversion conversion(Excerpt excerpt, List<JavaFile.Import> imports) {
+    Map<Integer, List<Statement>> leftOut =
+        excerpt.emptied().stream()
+            .filter(apart::contains)
+            .collect(Collectors.toMap(Function.identity(), this::block));
+    return new Conversion(excerpt, new GeneratedMembers(imports), leftOut, problems);
   }
 
-  private Conversion conversion(
-      Excerpt excerpt, List<JavaFile.Import> imports, Map<Span, List<Statement>> deferred) {
-    Map<Span, List<Statement>> leftOut = new HashMap<>(deferred);
-    for (int opening : excerpt.arrowBlocks()) {
-      leftOut.put(
-          new Span(tokens.start(opening), tokens.end(tokens.partner(opening, '}'))),
-          block(opening));
-    }
-    return new Conversion(excerpt, new GeneratedMembers(imports), leftOut);
-  }
-
-  private JavaFile convert(
-      CompilationUnit unit, Excerpt excerpt, Map<Span, List<Statement>> deferred) {
+  private JavaFile convert(CompilationUnit unit, Excerpt excerpt) {
     String path = excerpt.file().path();
     List<JavaFile.Import> imports = new ArrayList<>(preamble.imports());
     for (ImportDeclaration each : unit.getImports()) {
@@ -169,9 +159,7 @@ final class JavaSyntax {
             .map(declared -> declared.getNameAsString())
             .orElse(preamble.packageName()),
         imports,
-        unit.getTypes().stream()
-            .map(conversion(excerpt, imports, deferred).declarations()::type)
-            .toList());
+        unit.getTypes().stream().map(conversion(excerpt, imports).declarations()::type).toList());
   }
 
   private static ParserConfiguration configuration() {

@@ -22,12 +22,12 @@ final class LocalEnums {
     this.tokens = tokens;
   }
 
-  /** Returns the text to parse for a token. Takes the tokens of balanced code, in order. */
+  /** Returns the text to parse for a token. Takes the tokens in order. */
   String wrap(int token) {
     char kind = tokens.kind(token);
     if (kind == '{' || kind == '(') {
       depth++;
-    } else if (kind == '}' || kind == ')') {
+    } else if (depth > 0 && (kind == '}' || kind == ')')) {
       depth--;
       if (kind == '}' && wrappedDepths.get(depth)) {
         wrappedDepths.clear(depth);

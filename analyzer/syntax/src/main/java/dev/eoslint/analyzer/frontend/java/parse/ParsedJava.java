@@ -8,7 +8,7 @@ import java.util.List;
  * A file after parsing.
  *
  * @param file what was understood; without types when nothing was
- * @param notices what was not, at most one for each file
+ * @param notices what was not, in the order of the file
  */
 public record ParsedJava(JavaFile file, List<Notice> notices) {
 

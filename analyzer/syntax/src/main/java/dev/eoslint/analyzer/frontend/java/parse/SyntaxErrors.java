@@ -24,10 +24,8 @@ final class SyntaxErrors {
     if (lexical.lookingAt()) {
       Position position =
           new Position(Integer.parseInt(lexical.group(1)), Integer.parseInt(lexical.group(2)));
-      Site site = excerpt.site(new Range(position, position));
       // The rest of the message quotes the string literal so far, which can be a password.
-      return notice(
-          site, "Illegal character, or unclosed literal or comment, in line " + site.startLine());
+      return lexical(excerpt.site(new Range(position, position)));
     }
     return notice(
         problem
@@ -37,6 +35,11 @@ final class SyntaxErrors {
             .orElseGet(() -> Site.startOf(excerpt.file().path())),
         message.replaceFirst(
             "Found .* <(STRING|TEXT_BLOCK)_LITERAL>, expected", "Found a string, expected"));
+  }
+
+  static Notice lexical(Site site) {
+    return notice(
+        site, "Illegal character, or unclosed literal or comment, in line " + site.startLine());
   }
 
   private static Notice notice(Site site, String message) {

@@ -67,7 +67,7 @@ final class Lexer {
         return last + 1;
       }
     }
-    tokens.addUnclosed(start, "the comment is never closed");
+    tokens.addUnclosed(start);
     return text.length;
   }
 
@@ -91,7 +91,7 @@ final class Lexer {
       }
       position += text[position] == '\\' ? 2 : 1;
     }
-    tokens.addUnclosed(start, "the text block is never closed");
+    tokens.addUnclosed(start);
     return text.length;
   }
 
@@ -106,8 +106,7 @@ final class Lexer {
         position++;
       }
     }
-    String what = quote == '"' ? "the string literal" : "the character literal";
-    tokens.addUnclosed(start, what + " is not closed on its line");
+    tokens.addUnclosed(start);
     return position;
   }
 

@@ -1,21 +1,22 @@
 package dev.eoslint.analyzer.frontend.java.scan;
 
 import java.util.List;
+import java.util.Set;
 
 /**
- * What the tokens of a file show of its declarations: enough to tell whether it is worth parsing,
- * and which parts of it can wait. Of broken code it is an estimate.
+ * What the tokens of a file show of its declarations: enough to tell whether it is worth parsing.
+ * Of broken code it is an estimate.
  *
  * @param preamble package and imports
  * @param types the top-level and member types, in order
- * @param bodies the bodies of their methods, constructors and initialisers, with the braces
+ * @param bodies the opening tokens of the bodies of their methods, constructors and initialisers
  */
-public record Outline(Preamble preamble, List<Header> types, List<Span> bodies) {
+public record Outline(Preamble preamble, List<Header> types, Set<Integer> bodies) {
 
-  /** Copies the lists. */
+  /** Copies the collections. */
   public Outline {
     types = List.copyOf(types);
-    bodies = List.copyOf(bodies);
+    bodies = Set.copyOf(bodies);
   }
 
   /**

@@ -1,14 +1,16 @@
 package dev.eoslint.analyzer.frontend.java.scan;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Walks over the members of types, and jumps over all code. */
 final class OutlineReader {
 
   private final Tokens tokens;
   private final List<Outline.Header> types = new ArrayList<>();
-  private final List<Span> bodies = new ArrayList<>();
+  private final Set<Integer> bodies = new HashSet<>();
 
   OutlineReader(Tokens tokens) {
     this.tokens = tokens;
@@ -34,9 +36,11 @@ final class OutlineReader {
   }
 
   private int body(int opening) {
-    int closing = tokens.partner(opening, '}');
-    bodies.add(new Span(tokens.start(opening), tokens.end(closing)));
-    return closing;
+    // The default of an annotation's element is an array.
+    if (!tokens.is(opening - 1, "default")) {
+      bodies.add(opening);
+    }
+    return tokens.partner(opening, '}');
   }
 
   private int initialiser(int first) {
@@ -68,10 +72,7 @@ final class OutlineReader {
     return tokens.is(name - 1, "enum") ? constants(token) : token;
   }
 
-  /**
-   * The braces behind a constant of an enum hold members, which cannot be parsed later as
-   * statements.
-   */
+  /** The braces behind a constant of an enum hold members, and are no body. */
   private int constants(int opening) {
     int token = opening + 1;
     while (token < tokens.count() && tokens.kind(token) != ';' && tokens.kind(token) != '}') {

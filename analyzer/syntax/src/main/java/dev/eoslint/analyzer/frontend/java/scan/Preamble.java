@@ -14,9 +14,6 @@ import java.util.stream.Stream;
  */
 public record Preamble(String packageName, List<JavaFile.Import> imports, int end) {
 
-  /** No part of a file. */
-  public static final Preamble NONE = new Preamble("", List.of(), 0);
-
   /** Copies the imports. */
   public Preamble {
     imports = List.copyOf(imports);

@@ -1,8 +1,10 @@
 package dev.eoslint.analyzer.frontend.java.scan;
 
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.SourceText;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -27,7 +29,7 @@ public final class Tokens {
   private final SourceText source;
   private final UnicodeEscapes.Translation code;
   private final List<Span> comments = new ArrayList<>();
-  private Optional<Imbalance> unclosed = Optional.empty();
+  private Optional<Site> unclosed = Optional.empty();
   private char[] kinds = new char[FIRST_CAPACITY];
   private int[] starts = new int[FIRST_CAPACITY];
   private int[] ends = new int[FIRST_CAPACITY];
@@ -137,17 +139,13 @@ public final class Tokens {
     return count - 1;
   }
 
-  List<Span> comments() {
-    return comments;
+  /** Returns the comments in order, with their delimiters but without a final line end. */
+  public List<Span> comments() {
+    return Collections.unmodifiableList(comments);
   }
 
-  /** Returns whether each comment and literal has its end. */
-  public boolean areClosed() {
-    return unclosed.isEmpty();
-  }
-
-  /** Returns the first comment or literal that has no end. */
-  Optional<Imbalance> unclosed() {
+  /** Returns the start of the first comment or literal that has no end. */
+  public Optional<Site> unclosed() {
     return unclosed;
   }
 
@@ -166,10 +164,9 @@ public final class Tokens {
     comments.add(new Span(inFile(start), inFile(end)));
   }
 
-  void addUnclosed(int start, String explanation) {
+  void addUnclosed(int start) {
     if (unclosed.isEmpty()) {
-      unclosed =
-          Optional.of(new Imbalance(source.site(inFile(start), inFile(start + 1)), explanation));
+      unclosed = Optional.of(source.site(inFile(start), inFile(start + 1)));
     }
   }
 }

@@ -4,7 +4,7 @@ import java.util.HexFormat;
 import java.util.function.IntUnaryOperator;
 
 /** Translates Unicode escapes, which Java allows anywhere in a source file (JLS 3.3). */
-public final class UnicodeEscapes {
+final class UnicodeEscapes {
 
   private static final int DIGITS = 4;
 
@@ -15,10 +15,10 @@ public final class UnicodeEscapes {
    *
    * @param offsetInFile maps each offset in the text, and its length, to an offset in the file
    */
-  public record Translation(String text, IntUnaryOperator offsetInFile) {}
+  record Translation(String text, IntUnaryOperator offsetInFile) {}
 
   /** Translates a part of a file; a malformed escape stays as it is. */
-  public static Translation translate(String file, Span part) {
+  static Translation translate(String file, Span part) {
     String raw = file.substring(part.start(), part.end());
     if (!raw.contains("\\u")) {
       return new Translation(raw, offset -> part.start() + offset);

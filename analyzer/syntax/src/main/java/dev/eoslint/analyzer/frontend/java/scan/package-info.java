@@ -1,7 +1,4 @@
-/**
- * A small scanner over Java text: comments for suppressions, and measures of nesting that tell
- * whether the parser can take a file.
- */
+/** The tokens of Java text, and what they show without a parser: comments, imports and types. */
 @NullMarked
 package dev.eoslint.analyzer.frontend.java.scan;
 

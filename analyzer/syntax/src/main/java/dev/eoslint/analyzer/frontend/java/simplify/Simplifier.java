@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.frontend.java.simplify;
 
-import dev.eoslint.analyzer.ir.DeferredStatements;
 import dev.eoslint.analyzer.ir.JavaFile;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.Statement;
@@ -10,7 +9,7 @@ import dev.eoslint.analyzer.ir.TypeDeclaration;
 public final class Simplifier {
   private Simplifier() {}
 
-  /** Returns {@code file} in its simple form. A body that is parsed on first use stays so. */
+  /** Returns {@code file} in its simple form. */
   public static JavaFile simplified(JavaFile file) {
     return new JavaFile(
         file.path(),
@@ -54,14 +53,6 @@ public final class Simplifier {
 
   private static Statement.Block simplified(
       Statement.Block body, Method method, TimingWrappers wrappers) {
-    if (body.statements() instanceof DeferredStatements later) {
-      return new Statement.Block(
-          body.site(),
-          later.changedBy(
-              parsed ->
-                  simplified(new Statement.Block(body.site(), parsed), method, wrappers)
-                      .statements()));
-    }
     return NamedConditions.inlined(LocalSuppliers.unwrapped(wrappers.removedFrom(body), method));
   }
 }

@@ -39,7 +39,7 @@ public record Fragment(List<Part> members, List<Part> statements) {
     STATEMENT
   }
 
-  /** Divides balanced code from the token {@code start}; empty if it holds only types. */
+  /** Divides the code from the token {@code start}; empty if it holds only types. */
   public static Optional<Fragment> of(Tokens tokens, int start) {
     Map<Part, Kind> parts = new LinkedHashMap<>();
     int first = start;

@@ -2,37 +2,104 @@ package dev.eoslint.analyzer.frontend.java.parse;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.JavaFile;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.Statement;
+import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.SourceText;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class JavaFileParserTest {
 
-  @Test
-  void threadsShareADeferredBodyThatIsParsedOnce() {
-    List<Notice> errors = new CopyOnWriteArrayList<>();
-    String code = "class A { void run() { %s oops } }".formatted("step();".repeat(200));
-    Method run =
-        new JavaFileParser()
-            .parseDeclarations(new SourceText("A.java", code), errors::add)
-            .file()
-            .types()
-            .get(0)
-            .methods()
-            .get(0);
+  @ParameterizedTest
+  @ValueSource(strings = {"\n", "\r\n", "\r"})
+  void sitesAreThoseOfTheFile(String lineEnd) {
+    String code = "/* Größe 😀 */\nclass A {\n\tint f() { return 1/**/+ +2; } // c\n}";
+    Method method = parse(code.replace("\n", lineEnd)).types().get(0).methods().get(0);
 
-    assertThat(IntStream.range(0, 16).parallel().mapToObj(reader -> run.isUnreadable()))
-        .containsOnly(true);
-    assertThat(errors).hasSize(1);
+    assertThat(method.site()).isEqualTo(new Site("src/Relay.java", 3, 2, 3, 31));
+    assertThat(method.body().orElseThrow().statements())
+        .extracting(Statement::site)
+        .containsExactly(new Site("src/Relay.java", 3, 12, 3, 29));
+  }
+
+  @Test
+  void aSyntaxErrorCostsOneStatementAndMarksItsMethod() {
+    String code =
+        """
+        class Crane {
+          void lift() { up(); }
+          void turn() { left() right(); return; }
+          void drop() { down() now(); }
+        }
+        """;
+    ParsedJava parsed = new JavaFileParser().parse(new SourceText("Crane.java", code));
+    List<Method> methods = parsed.file().types().get(0).methods();
+
+    assertThat(methods).extracting(Method::isUnreadable).containsExactly(false, true, true);
+    assertThat(methods.get(1).body().orElseThrow().statements())
+        .last()
+        .isInstanceOf(Statement.Return.class);
+    assertThat(parsed.notices())
+        .extracting(notice -> notice.site().startLine())
+        .containsExactly(3, 4);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"int # load;", "String a = \"b;\n String c = d\";", "} /* a"})
+  void aLexicalErrorNamesItsLine(String member) {
+    String code = "// a\nclass Crane {\n\n  " + member + "\n}";
+
+    assertThat(new JavaFileParser().parse(new SourceText("Crane.java", code)).notices())
+        .singleElement()
+        .satisfies(notice -> assertThat(notice.message()).contains("line 4"));
+  }
+
+  @Test
+  void declarationsHaveEmptyBodies() {
+    SourceText text = new SourceText("A.java", "class A { void run() { # } int size = 1; }");
+    JavaFile file = new JavaFileParser().parseDeclarations(text);
+
+    assertThat(file.types().get(0).fields()).hasSize(1);
+    assertThat(file.types().get(0).methods().get(0).body().orElseThrow().statements()).isEmpty();
+  }
+
+  @Test
+  void readsAllOfTwentyNestedLambdas() {
+    String calls = "run(() -> {".repeat(20) + "last();" + "});".repeat(20);
+    JavaFile file = parse("class A { void run() {" + calls + "}}");
+
+    assertThat(TreeWalk.find(Expression.Call.class, file.types().get(0)))
+        .hasSize(21)
+        .last()
+        .returns("last", Expression.Call::name);
+  }
+
+  @Test
+  void aMethodWithTooManyTokensIsNamedAndDoesNotSeemEmpty() {
+    String code =
+        "class A {\n void run() {" + ";".repeat(JavaSyntax.MAX_TOKENS) + "} void end() {} }";
+    ParsedJava parsed = new JavaFileParser().parse(new SourceText("A.java", code));
+
+    assertThat(parsed.file().types().get(0).methods())
+        .extracting(Method::isUnreadable)
+        .containsExactly(true, false);
+    assertThat(parsed.notices()).extracting(notice -> notice.site().startLine()).containsExactly(2);
+  }
+
+  @Test
+  void readsTheMethodsOfAClassWithMoreTokensThanOneCallTakes() {
+    String method = "void run() {" + ";".repeat(JavaSyntax.MAX_TOKENS / 2) + "return; }";
+
+    assertThat(parse("class A {" + method.repeat(2) + "}").types().get(0).methods())
+        .hasSize(2)
+        .allSatisfy(each -> assertThat(TreeWalk.find(Statement.Return.class, each)).hasSize(1));
   }
 
   @Test

@@ -16,8 +16,10 @@ final class OutlineTest {
   }
 
   private static List<String> bodies(String code) {
-    return outline(code).bodies().stream()
-        .map(body -> code.substring(body.start(), body.end()))
+    Tokens tokens = Tokens.of(new SourceText("A.java", code));
+    return Outline.of(tokens).bodies().stream()
+        .sorted()
+        .map(body -> code.substring(tokens.start(body), tokens.end(tokens.partner(body, '}'))))
         .toList();
   }
 
@@ -37,7 +39,8 @@ final class OutlineTest {
     assertThat(outline("import a.B; import c d; import d.E;").preamble().imports())
         .extracting(JavaFile.Import::name)
         .containsExactly("a.B");
-    assertThat(outline("package ; import a.B;").preamble()).isEqualTo(Preamble.NONE);
+    assertThat(outline("package ; import a.B;").preamble())
+        .isEqualTo(new Preamble("", List.of(), 0));
   }
 
   @Test
@@ -69,6 +72,7 @@ final class OutlineTest {
           Runnable task = () -> { a(); b(); };
           static { c('}'); }
           @Names({"x"}) A() { if (d) { e("{"); } }
+          @interface C { String[] names() default {"x"}; }
           interface B { default void f() { /* } */ } }
         }
         """;

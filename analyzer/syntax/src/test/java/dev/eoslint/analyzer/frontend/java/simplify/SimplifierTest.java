@@ -82,14 +82,6 @@ final class SimplifierTest {
     assertThat(test.site().contains(test.condition().site())).isTrue();
   }
 
-  @Test
-  void aBodyThatIsParsedOnFirstUseIsSimplifiedToo() {
-    SourceText text = text("timed(name, () -> save(order));");
-    JavaFile deferred = new JavaFileParser().parseDeclarations(text, notice -> {}).file();
-
-    assertThat(shapeOf(Simplifier.simplified(deferred))).isEqualTo(shapeOf(parse("save(order);")));
-  }
-
   private static JavaFile parse(String statements) {
     return new JavaFileParser().parse(text(statements)).file();
   }
