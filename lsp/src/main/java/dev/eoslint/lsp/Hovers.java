@@ -46,7 +46,7 @@ final class Hovers {
     Stream<String> fixes =
         markers.stream()
             .flatMap(marker -> marker.origin().stream())
-            .flatMap(origin -> origin.finding().remedy().snippet().stream())
+            .flatMap(origin -> origin.finding().fixDetails().snippet().stream())
             .distinct()
             .map(snippet -> "**Fix**\n\n" + FixCode.fenced(snippet));
     Stream<String> rules =

@@ -15,8 +15,8 @@ import dev.eoslint.analyzer.model.Counterexample.Step;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.rule.FixDetails;
 import dev.eoslint.analyzer.rule.RelatedSite;
-import dev.eoslint.analyzer.rule.Remedy;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.reports.cache.Transcript;
@@ -329,9 +329,9 @@ final class ModuleLogTest {
         Optional.empty(),
         false,
         List.of(),
-        new Remedy(
-            Optional.of(Remedy.Snippet.java("check();\nwrite();")),
-            Optional.of(new Remedy.Cause(Site.startOf("L.java"), "It has no check."))));
+        new FixDetails(
+            Optional.of(FixDetails.Snippet.java("check();\nwrite();")),
+            Optional.of(new FixDetails.Cause(Site.startOf("L.java"), "It has no check."))));
   }
 
   private void close(LintResult result, Optional<Path> report) {

@@ -10,7 +10,7 @@ import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Finding;
-import dev.eoslint.analyzer.rule.Remedy;
+import dev.eoslint.analyzer.rule.FixDetails;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.SourceRequest;
@@ -54,7 +54,7 @@ final class Results {
         Optional.empty(),
         true,
         List.of(),
-        Remedy.NONE);
+        FixDetails.NONE);
   }
 
   static Notice incomplete(String file) {

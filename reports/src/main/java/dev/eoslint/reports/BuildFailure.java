@@ -131,7 +131,7 @@ public final class BuildFailure {
     List<String> lines = new ArrayList<>();
     for (FindingGroup cause : causes.groups()) {
       lines.add(line(cause));
-      for (FindingGroup.Fix fix : cause.fixes()) {
+      for (FindingGroup.SharedFix fix : cause.fixes()) {
         String scope =
             cause.members().size() > 1 && cause.review().isEmpty()
                 ? cause.scopeOf(fix.members()) + " "

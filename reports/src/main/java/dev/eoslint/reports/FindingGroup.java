@@ -2,8 +2,8 @@ package dev.eoslint.reports;
 
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.rule.FixDetails;
 import dev.eoslint.analyzer.rule.OpenPlace;
-import dev.eoslint.analyzer.rule.Remedy;
 import dev.eoslint.analyzer.rule.Severity;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -23,7 +23,7 @@ record FindingGroup(List<Finding> members) {
   static final int LISTED_PLACES = 4;
 
   /** A fix, and the members that it is for. */
-  record Fix(String text, Optional<Remedy.Snippet> snippet, List<Finding> members) {}
+  record SharedFix(String text, Optional<FixDetails.Snippet> snippet, List<Finding> members) {}
 
   FindingGroup {
     members = List.copyOf(members);
@@ -48,10 +48,10 @@ record FindingGroup(List<Finding> members) {
     Finding owner = part.rule().equals(whole.rule()) ? part : whole.unfolded().get(0);
     Finding first = whole.unfolded().get(0);
     return owner
-        .remedy()
+        .fixDetails()
         .place()
         .<Object>map(OpenPlace::listener)
-        .or(() -> owner.remedy().cause())
+        .or(() -> owner.fixDetails().cause())
         .or(() -> editOf(first, sources))
         .map(cause -> List.<Object>of(cause, owner.severity(), owner.lowered()))
         .orElseGet(() -> List.of(first));
@@ -66,14 +66,17 @@ record FindingGroup(List<Finding> members) {
             .map(
                 line ->
                     List.of(
-                        finding.rule(), finding.fix(), finding.remedy().snippet(), line.strip()));
+                        finding.rule(),
+                        finding.fix(),
+                        finding.fixDetails().snippet(),
+                        line.strip()));
   }
 
   /** Returns the question about a listener, if the members are calls that were not checked. */
   Optional<ListenerReview> review() {
     return ListenerReview.of(
         members.stream()
-            .flatMap(member -> ListenerReview.Call.of(member.site(), member.remedy()).stream())
+            .flatMap(member -> ListenerReview.Call.of(member.site(), member.fixDetails()).stream())
             .toList());
   }
 
@@ -83,10 +86,10 @@ record FindingGroup(List<Finding> members) {
   }
 
   /** Returns the cause that heads the message; empty if the first member heads it. */
-  Optional<Remedy.Cause> cause() {
+  Optional<FixDetails.Cause> cause() {
     return review()
         .map(ListenerReview::heading)
-        .or(() -> members.size() > 1 ? first().remedy().cause() : Optional.empty());
+        .or(() -> members.size() > 1 ? first().fixDetails().cause() : Optional.empty());
   }
 
   Severity severity() {
@@ -94,11 +97,11 @@ record FindingGroup(List<Finding> members) {
   }
 
   Site site() {
-    return cause().map(Remedy.Cause::site).orElse(first().site());
+    return cause().map(FixDetails.Cause::site).orElse(first().site());
   }
 
   String message() {
-    return cause().map(Remedy.Cause::message).orElse(first().message());
+    return cause().map(FixDetails.Cause::message).orElse(first().message());
   }
 
   List<String> rules() {
@@ -171,33 +174,36 @@ record FindingGroup(List<Finding> members) {
   }
 
   /** Returns what to do. */
-  List<Fix> fixes() {
+  List<SharedFix> fixes() {
     return review()
         .map(
             review ->
-                review.waysOut().stream()
-                    .map(way -> new Fix(way.text(), way.code(), members))
+                review.fixes().stream()
+                    .map(fix -> new SharedFix(fix.text(), fix.snippet(), members))
                     .toList())
         .orElseGet(this::fixesOfMembers);
   }
 
   /** Returns the distinct fixes, except those of members that merely follow from the first. */
-  private List<Fix> fixesOfMembers() {
+  private List<SharedFix> fixesOfMembers() {
     return members.stream()
         .filter(member -> member.rule().equals(first().rule()) || hasTheCause(member))
-        .filter(member -> !member.fix().isEmpty() || member.remedy().snippet().isPresent())
+        .filter(member -> !member.fix().isEmpty() || member.fixDetails().snippet().isPresent())
         .collect(
             Collectors.groupingBy(
-                member -> List.of(member.fix(), member.remedy().snippet()),
+                member -> List.of(member.fix(), member.fixDetails().snippet()),
                 LinkedHashMap::new,
                 Collectors.toList()))
         .values()
         .stream()
-        .map(same -> new Fix(same.get(0).fix(), same.get(0).remedy().snippet(), List.copyOf(same)))
+        .map(
+            same ->
+                new SharedFix(
+                    same.get(0).fix(), same.get(0).fixDetails().snippet(), List.copyOf(same)))
         .toList();
   }
 
   private boolean hasTheCause(Finding member) {
-    return cause().isPresent() && cause().equals(member.remedy().cause());
+    return cause().isPresent() && cause().equals(member.fixDetails().cause());
   }
 }

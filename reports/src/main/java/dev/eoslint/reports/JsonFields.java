@@ -6,7 +6,7 @@ import dev.eoslint.analyzer.model.Counterexample;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
-import dev.eoslint.analyzer.rule.Remedy;
+import dev.eoslint.analyzer.rule.FixDetails;
 import java.io.IOException;
 import java.util.List;
 
@@ -87,7 +87,7 @@ final class JsonFields {
           if (!item.step().isEmpty()) {
             json.writeStringField("step", item.step());
           }
-          remedy(json, item.remedy());
+          fixDetails(json, item.fixDetails());
           if (item.setAside()) {
             json.writeBooleanField("setAside", true);
           }
@@ -133,20 +133,20 @@ final class JsonFields {
   }
 
   /** Writes the code of a fix and the shared cause, each only if there is one. */
-  static void remedy(JsonGenerator json, Remedy remedy) throws IOException {
-    fixCode(json, remedy);
-    if (remedy.cause().isPresent()) {
+  static void fixDetails(JsonGenerator json, FixDetails fixDetails) throws IOException {
+    fixCode(json, fixDetails);
+    if (fixDetails.cause().isPresent()) {
       json.writeObjectFieldStart("cause");
-      json.writeStringField("message", remedy.cause().get().message());
-      location(json, remedy.cause().get().site());
+      json.writeStringField("message", fixDetails.cause().get().message());
+      location(json, fixDetails.cause().get().site());
       json.writeEndObject();
     }
   }
 
-  static void fixCode(JsonGenerator json, Remedy remedy) throws IOException {
-    if (remedy.snippet().isPresent()) {
-      json.writeStringField("fixCode", remedy.snippet().get().text());
-      json.writeStringField("fixCodeLanguage", remedy.snippet().get().language());
+  static void fixCode(JsonGenerator json, FixDetails fixDetails) throws IOException {
+    if (fixDetails.snippet().isPresent()) {
+      json.writeStringField("fixCode", fixDetails.snippet().get().text());
+      json.writeStringField("fixCodeLanguage", fixDetails.snippet().get().language());
     }
   }
 }

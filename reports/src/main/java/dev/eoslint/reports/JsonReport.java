@@ -135,7 +135,7 @@ public final class JsonReport implements Report {
       json.writeStringField("message", finding.message());
       json.writeStringField("why", finding.why());
       json.writeStringField("fix", finding.fix());
-      JsonFields.remedy(json, finding.remedy());
+      JsonFields.fixDetails(json, finding.fixDetails());
       JsonFields.location(json, finding.site());
       writeLabelled("related", finding.related());
       writeLabelled("path", finding.path());

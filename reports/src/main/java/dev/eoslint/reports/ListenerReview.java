@@ -7,10 +7,10 @@ import static java.util.stream.Collectors.toList;
 
 import dev.eoslint.analyzer.lint.AcceptingComment;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.rule.FixDetails;
 import dev.eoslint.analyzer.rule.OpenPlace;
-import dev.eoslint.analyzer.rule.OpenPlace.WayOut;
 import dev.eoslint.analyzer.rule.OpenPlace.Work;
-import dev.eoslint.analyzer.rule.Remedy;
+import dev.eoslint.analyzer.rule.SuggestedFix;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,8 +27,8 @@ record ListenerReview(List<Call> calls) {
 
   record Call(Site site, OpenPlace place) {
     /** Returns the call of a finding or item; empty if that is no part of a review. */
-    static Optional<Call> of(Site site, Remedy remedy) {
-      return remedy.place().map(place -> new Call(site, place));
+    static Optional<Call> of(Site site, FixDetails fixDetails) {
+      return fixDetails.place().map(place -> new Call(site, place));
     }
   }
 
@@ -37,7 +37,7 @@ record ListenerReview(List<Call> calls) {
     return calls.isEmpty() ? Optional.empty() : Optional.of(new ListenerReview(calls));
   }
 
-  Remedy.Cause heading() {
+  FixDetails.Cause heading() {
     OpenPlace first = calls.get(0).place();
     List<String> counts =
         calls.stream()
@@ -47,7 +47,7 @@ record ListenerReview(List<Call> calls) {
             .map(each -> Wording.counted(each.getValue(), nounOf(each.getKey())))
             .toList();
     int last = counts.size() - 1;
-    return new Remedy.Cause(
+    return new FixDetails.Cause(
         first.listener(),
         "'%s' may not be safe to retry: %s %s not checked."
             .formatted(
@@ -98,23 +98,22 @@ record ListenerReview(List<Call> calls) {
   }
 
   /** Returns how to make the calls safe, and then how to accept them. */
-  List<WayOut> waysOut() {
-    List<WayOut> ways = new ArrayList<>();
-    calls.stream().flatMap(call -> call.place().cure().stream()).findFirst().ifPresent(ways::add);
+  List<SuggestedFix> fixes() {
+    List<SuggestedFix> fixes = new ArrayList<>();
+    calls.stream().flatMap(call -> call.place().fix().stream()).findFirst().ifPresent(fixes::add);
     if (calls.stream().anyMatch(call -> call.place().work() == Work.REQUEST)) {
-      ways.add(
-          new WayOut(
-              "Give each request a key from the record, if its receiver drops repeats by one.",
-              Optional.empty()));
+      fixes.add(
+          SuggestedFix.of(
+              "Give each request a key from the record, if its receiver drops repeats by one."));
     }
     List<String> marks = calls.stream().flatMap(call -> call.place().marks().stream()).toList();
-    ways.add(
-        new WayOut(
-            "%s that a retry does no harm at these places, and accept them with this comment above line %s."
-                .formatted(
-                    ways.isEmpty() ? "Check" : "Or, for what is left, check",
-                    heading().site().startLine()),
-            Optional.of(AcceptingComment.ofListener(marks))));
-    return ways;
+    fixes.add(
+        SuggestedFix.of(
+                "%s that a retry does no harm at these places, and accept them with this comment above line %s."
+                    .formatted(
+                        fixes.isEmpty() ? "Check" : "Or, for what is left, check",
+                        heading().site().startLine()))
+            .showing(Optional.of(AcceptingComment.ofListener(marks))));
+    return fixes;
   }
 }

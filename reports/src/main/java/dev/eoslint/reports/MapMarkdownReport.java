@@ -9,7 +9,7 @@ import dev.eoslint.analyzer.lint.LintSummary;
 import dev.eoslint.analyzer.model.ClassPathAdvice;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Grounds;
-import dev.eoslint.analyzer.model.guarantee.Advice;
+import dev.eoslint.analyzer.model.guarantee.CostAdvice;
 import dev.eoslint.analyzer.model.guarantee.GuaranteeMap;
 import dev.eoslint.analyzer.model.guarantee.PipelineVerdict;
 import dev.eoslint.analyzer.model.guarantee.Route;
@@ -49,7 +49,7 @@ final class MapMarkdownReport implements Report {
     GuaranteeMap whole = result.guarantees().withPeers();
     Diagram.allOf(whole).forEach(diagram -> page.append(section(diagram, whole, result.summary())));
     page.append(shared("Assumptions", map, MapMarkdownReport::assumptions))
-        .append(shared("Advice", map, pipeline -> pipeline.advice().stream().map(Advice::text)))
+        .append(shared("Advice", map, pipeline -> pipeline.advice().stream().map(CostAdvice::text)))
         .append(notChecked(result));
     out.write(page.toString().getBytes(StandardCharsets.UTF_8));
     out.flush();

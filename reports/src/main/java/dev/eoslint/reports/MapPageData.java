@@ -15,8 +15,8 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.guarantee.Guarantee;
 import dev.eoslint.analyzer.model.guarantee.PipelineVerdict;
 import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.rule.FixDetails;
 import dev.eoslint.analyzer.rule.RelatedSite;
-import dev.eoslint.analyzer.rule.Remedy;
 import dev.eoslint.analyzer.source.DeepStack;
 import dev.eoslint.reports.DiagramLayout.Arrow;
 import dev.eoslint.reports.DiagramLayout.Box;
@@ -101,7 +101,7 @@ final class MapPageData {
         });
   }
 
-  private void cause(Optional<Remedy.Cause> cause) throws IOException {
+  private void cause(Optional<FixDetails.Cause> cause) throws IOException {
     if (cause.isPresent()) {
       json.writeObjectFieldStart("cause");
       json.writeStringField("text", cause.get().message());
@@ -110,7 +110,7 @@ final class MapPageData {
     }
   }
 
-  private void snippet(Optional<Remedy.Snippet> snippet) throws IOException {
+  private void snippet(Optional<FixDetails.Snippet> snippet) throws IOException {
     strings(json, "snippet", snippet.stream().flatMap(code -> code.text().lines()).toList());
   }
 
@@ -136,7 +136,7 @@ final class MapPageData {
     json.writeStringField("message", finding.message());
     json.writeStringField("why", finding.why());
     json.writeStringField("fix", finding.fix());
-    snippet(finding.remedy().snippet());
+    snippet(finding.fixDetails().snippet());
     strings(json, "checks", checksOf(finding));
     json.writeStringField("status", status);
     place(finding.site());
@@ -166,8 +166,8 @@ final class MapPageData {
     json.writeStringField("message", entry.message());
     strings(json, "details", entry.details());
     strings(json, "verdicts", item.verdicts());
-    snippet(item.remedy().snippet());
-    cause(item.remedy().cause());
+    snippet(item.fixDetails().snippet());
+    cause(item.fixDetails().cause());
     if (item.verdicts().isEmpty()) {
       place(entry.site());
     } else {

@@ -11,7 +11,7 @@ import dev.eoslint.analyzer.model.Counterexample;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Site;
-import dev.eoslint.analyzer.model.guarantee.Advice;
+import dev.eoslint.analyzer.model.guarantee.CostAdvice;
 import dev.eoslint.analyzer.model.guarantee.GuaranteeMap;
 import dev.eoslint.analyzer.model.guarantee.PipelineVerdict;
 import dev.eoslint.analyzer.model.guarantee.Route;
@@ -225,7 +225,7 @@ record MapTextReport(Path workingFolder, boolean listGaps) implements Report {
   private String advice(LintResult result) {
     Map<String, Set<String>> places = new LinkedHashMap<>();
     for (PipelineVerdict pipeline : result.guarantees().map().pipelines()) {
-      for (Advice advice : pipeline.advice()) {
+      for (CostAdvice advice : pipeline.advice()) {
         places
             .computeIfAbsent(
                 Printable.oneLine("Advice: " + advice.text()), key -> new LinkedHashSet<>())

@@ -111,9 +111,9 @@ final class MarkdownReport implements Report {
   }
 
   private static String fixes(FindingGroup group) {
-    List<FindingGroup.Fix> fixes = group.fixes();
+    List<FindingGroup.SharedFix> fixes = group.fixes();
     StringBuilder list = new StringBuilder();
-    for (FindingGroup.Fix fix : fixes) {
+    for (FindingGroup.SharedFix fix : fixes) {
       String scope = fixes.size() > 1 ? group.leadOf(fix.members()) : "";
       list.append("  - ").append(MarkdownText.prose("Fix: " + scope + fix.text())).append('\n');
       fix.snippet().ifPresent(code -> list.append(FixCode.fenced(code).indent(4)));

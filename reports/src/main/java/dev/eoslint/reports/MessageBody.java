@@ -6,8 +6,8 @@ import static java.util.stream.Collectors.toList;
 
 import dev.eoslint.analyzer.lint.account.MainCheckAccount;
 import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.rule.FixDetails;
 import dev.eoslint.analyzer.rule.RelatedSite;
-import dev.eoslint.analyzer.rule.Remedy;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -85,9 +85,9 @@ final class MessageBody {
   }
 
   private List<Paragraph> fixes() {
-    Map<String, List<FindingGroup.Fix>> byText =
+    Map<String, List<FindingGroup.SharedFix>> byText =
         group.fixes().stream()
-            .collect(groupingBy(FindingGroup.Fix::text, LinkedHashMap::new, toList()));
+            .collect(groupingBy(FindingGroup.SharedFix::text, LinkedHashMap::new, toList()));
     return byText.values().stream()
         .flatMap(alike -> fix(alike, byText.size() > 1).stream())
         .toList();
@@ -162,12 +162,12 @@ final class MessageBody {
   }
 
   /** Returns the text that some fixes share, and the code of each. */
-  private List<Paragraph> fix(List<FindingGroup.Fix> alike, boolean oneOfSeveral) {
+  private List<Paragraph> fix(List<FindingGroup.SharedFix> alike, boolean oneOfSeveral) {
     List<Finding> members = alike.stream().flatMap(fix -> fix.members().stream()).toList();
     String scope = oneOfSeveral ? group.leadOf(members) : "";
     List<Paragraph> paragraphs = new ArrayList<>();
     paragraphs.add(Paragraph.always(labeled("fix", scope + alike.get(0).text())));
-    for (FindingGroup.Fix fix : alike.stream().limit(SHOWN_SNIPPETS).toList()) {
+    for (FindingGroup.SharedFix fix : alike.stream().limit(SHOWN_SNIPPETS).toList()) {
       if (fix.snippet().isPresent()) {
         if (alike.size() > 1) {
           paragraphs.add(Paragraph.always(note(group.scopeOf(fix.members()))));
@@ -185,7 +185,7 @@ final class MessageBody {
     return paragraphs;
   }
 
-  private Paragraph code(Remedy.Snippet snippet) {
+  private Paragraph code(FixDetails.Snippet snippet) {
     String code = FixCode.indented(snippet).stream().map(line -> line + "\n").collect(joining());
     return snippet.text().contains("\n")
         ? new Paragraph(

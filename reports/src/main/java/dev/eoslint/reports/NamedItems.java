@@ -8,8 +8,9 @@ import dev.eoslint.analyzer.lint.suppression.Scopes;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.rule.FixDetails;
 import dev.eoslint.analyzer.rule.OpenPlace;
-import dev.eoslint.analyzer.rule.Remedy;
+import dev.eoslint.analyzer.rule.SuggestedFix;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,11 +31,11 @@ final class NamedItems {
   /** Items with the same place and step, with the same cause, or of the same listener. */
   record Group(List<CheckedItem> items, boolean byListener) {
     Site site() {
-      return cause().map(Remedy.Cause::site).orElse(items.get(0).site());
+      return cause().map(FixDetails.Cause::site).orElse(items.get(0).site());
     }
 
     /** Returns the cause that stands for the items, if they are at several places. */
-    private Optional<Remedy.Cause> cause() {
+    private Optional<FixDetails.Cause> cause() {
       return review()
           .map(ListenerReview::heading)
           .or(() -> items.get(0).cause().filter(any -> places().size() > 1));
@@ -44,7 +45,7 @@ final class NamedItems {
       return ListenerReview.of(
           items.stream()
               .filter(any -> byListener)
-              .flatMap(item -> ListenerReview.Call.of(item.site(), item.remedy()).stream())
+              .flatMap(item -> ListenerReview.Call.of(item.site(), item.fixDetails()).stream())
               .toList());
     }
 
@@ -52,10 +53,10 @@ final class NamedItems {
       return items.stream().map(CheckedItem::site).distinct().toList();
     }
 
-    List<Remedy.Snippet> snippets() {
+    List<FixDetails.Snippet> snippets() {
       return review()
-          .map(review -> review.waysOut().stream().map(OpenPlace.WayOut::code))
-          .orElseGet(() -> items.stream().map(item -> item.remedy().snippet()))
+          .map(review -> review.fixes().stream().map(SuggestedFix::snippet))
+          .orElseGet(() -> items.stream().map(item -> item.fixDetails().snippet()))
           .flatMap(Optional::stream)
           .distinct()
           .toList();
@@ -91,8 +92,8 @@ final class NamedItems {
                     Stream.concat(
                             review.get().lines().stream(), review.get().otherListeners().stream())
                         .collect(Collectors.joining(" ")),
-                    review.get().waysOut().stream()
-                        .map(OpenPlace.WayOut::text)
+                    review.get().fixes().stream()
+                        .map(SuggestedFix::text)
                         .collect(Collectors.joining(" "))));
       }
       String reasons =
@@ -160,7 +161,7 @@ final class NamedItems {
   }
 
   private static Object listenerOrCause(CheckedItem item) {
-    return item.remedy()
+    return item.fixDetails()
         .place()
         .<Object>map(OpenPlace::listener)
         .or(item::cause)

@@ -5,7 +5,7 @@ import dev.eoslint.analyzer.lint.account.MainCheckAccount;
 import dev.eoslint.analyzer.lint.account.UncheckedPlace;
 import dev.eoslint.analyzer.model.Counterexample;
 import dev.eoslint.analyzer.model.CoverageGap;
-import dev.eoslint.analyzer.rule.Remedy;
+import dev.eoslint.analyzer.rule.FixDetails;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * @param title the heading that it shares with entries of the same cause
  * @param verdicts the ids of the pipelines that have it in their verdicts
  */
-record PageGap(String title, Entry entry, List<String> verdicts, Remedy remedy) {
+record PageGap(String title, Entry entry, List<String> verdicts, FixDetails fixDetails) {
 
   /** Returns what the console of a check names: failures, undecided places, and the other gaps. */
   static List<PageGap> ofCheck(LintResult result) {
@@ -42,7 +42,7 @@ record PageGap(String title, Entry entry, List<String> verdicts, Remedy remedy) 
 
   private static Stream<PageGap> failures(LintResult result) {
     return Entry.failures(result).stream()
-        .map(failure -> new PageGap("Incomplete analysis", failure, List.of(), Remedy.NONE));
+        .map(failure -> new PageGap("Incomplete analysis", failure, List.of(), FixDetails.NONE));
   }
 
   private static Stream<PageGap> places(LintResult result) {
@@ -50,7 +50,11 @@ record PageGap(String title, Entry entry, List<String> verdicts, Remedy remedy) 
         .map(
             place ->
                 new PageGap(
-                    place.remedy().cause().map(Remedy.Cause::message).orElseGet(place::unknown),
+                    place
+                        .fixDetails()
+                        .cause()
+                        .map(FixDetails.Cause::message)
+                        .orElseGet(place::unknown),
                     new Entry(
                         place.site(),
                         MainCheckAccount.RULE,
@@ -58,7 +62,7 @@ record PageGap(String title, Entry entry, List<String> verdicts, Remedy remedy) 
                         List.of("Fix: " + place.step()),
                         Counterexample.NONE),
                     List.of(),
-                    place.remedy()));
+                    place.fixDetails()));
   }
 
   private static Stream<PageGap> gaps(Stream<CoverageGap> gaps) {
@@ -66,7 +70,8 @@ record PageGap(String title, Entry entry, List<String> verdicts, Remedy remedy) 
         .flatMap(cause -> cause.gaps().stream())
         .map(
             gap ->
-                new PageGap(titleOf(gap.kind()), Entry.ofGap(gap), gap.pipelines(), Remedy.NONE));
+                new PageGap(
+                    titleOf(gap.kind()), Entry.ofGap(gap), gap.pipelines(), FixDetails.NONE));
   }
 
   private static String titleOf(CoverageGap.Kind kind) {

@@ -91,7 +91,7 @@ final class SarifResults {
     json.writeObjectFieldStart("properties");
     json.writeStringField("confidence", finding.confidence().word());
     JsonFields.evidence(json, finding);
-    JsonFields.fixCode(json, finding.remedy());
+    JsonFields.fixCode(json, finding.fixDetails());
     json.writeEndObject();
   }
 

@@ -38,7 +38,7 @@ final class ShownFindings {
 
   /** Returns whether an info joins one of its rule's messages, or there is room to add its own. */
   private static boolean admit(Finding info, Set<Object> messages) {
-    Object message = info.remedy().cause().map(Object.class::cast).orElse(info);
+    Object message = info.fixDetails().cause().map(Object.class::cast).orElse(info);
     return messages.contains(message)
         || (messages.size() < INFOS_PER_RULE && messages.add(message));
   }

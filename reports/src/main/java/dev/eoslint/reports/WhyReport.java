@@ -90,7 +90,7 @@ public record WhyReport(String file, OptionalInt line, boolean json, String tool
     out.writeStringField("message", finding.message());
     out.writeStringField("why", finding.why());
     out.writeStringField("fix", finding.fix());
-    JsonFields.remedy(out, finding.remedy());
+    JsonFields.fixDetails(out, finding.fixDetails());
     JsonFields.location(out, finding.site());
   }
 

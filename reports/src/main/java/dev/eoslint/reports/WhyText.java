@@ -72,7 +72,7 @@ record WhyText(Why why, String file, boolean oneLine) {
         label = " ".repeat(label.length());
       }
       lines.addAll(labeled("fix", finding.fix()));
-      finding.remedy().snippet().map(FixCode::indented).ifPresent(lines::addAll);
+      finding.fixDetails().snippet().map(FixCode::indented).ifPresent(lines::addAll);
       finding.path().forEach(it -> lines.add("  call: " + place(it.site()) + ": " + it.label()));
       finding.related().forEach(it -> lines.add("  see: " + place(it.site()) + ": " + it.label()));
     }
@@ -105,7 +105,7 @@ record WhyText(Why why, String file, boolean oneLine) {
                               .stream()),
               labeled("fix", item.step()).stream())
           .forEach(line -> lines.add("  " + line));
-      item.remedy()
+      item.fixDetails()
           .snippet()
           .map(FixCode::indented)
           .orElse(List.of())

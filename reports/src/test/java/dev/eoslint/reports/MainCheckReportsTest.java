@@ -14,7 +14,7 @@ import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.PassGrounds;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
-import dev.eoslint.analyzer.rule.Remedy;
+import dev.eoslint.analyzer.rule.FixDetails;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -50,7 +50,7 @@ final class MainCheckReportsTest {
               false,
               List.of(),
               Optional.of(PassGrounds.OfId.UNIQUE_PART),
-              Remedy.NONE),
+              FixDetails.NONE),
           unchecked(MainCheck.AUTO_COMMIT, 3),
           unchecked(MainCheck.ISOLATION_LEVEL, 3));
 
@@ -182,10 +182,10 @@ final class MainCheckReportsTest {
 
   @Test
   void itemsOfOneCauseShareAMessageExceptInTheOneLineLayout() throws IOException {
-    Remedy remedy =
-        new Remedy(
-            Optional.of(Remedy.Snippet.java("accept();")),
-            Optional.of(new Remedy.Cause(line(9), "'Platform' was not read.")));
+    FixDetails fixDetails =
+        new FixDetails(
+            Optional.of(FixDetails.Snippet.java("accept();")),
+            Optional.of(new FixDetails.Cause(line(9), "'Platform' was not read.")));
     LintResult result =
         result(
             IntStream.rangeClosed(1, 6)
@@ -200,7 +200,7 @@ final class MainCheckReportsTest {
                             false,
                             List.of(),
                             Optional.empty(),
-                            remedy))
+                            fixDetails))
                 .toList());
     JsonNode json = Written.parsed(text(new JsonReport("1"), result));
 

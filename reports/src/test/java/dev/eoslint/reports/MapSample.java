@@ -8,7 +8,7 @@ import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Site;
-import dev.eoslint.analyzer.model.guarantee.Advice;
+import dev.eoslint.analyzer.model.guarantee.CostAdvice;
 import dev.eoslint.analyzer.model.guarantee.EffectVerdict;
 import dev.eoslint.analyzer.model.guarantee.Guarantee;
 import dev.eoslint.analyzer.model.guarantee.GuaranteeMap;
@@ -59,7 +59,7 @@ final class MapSample {
                     "keyed",
                     keyed)),
             keyed,
-            List.of(new Advice("transaction-per-record", site, "Use batches.")),
+            List.of(new CostAdvice("transaction-per-record", site, "Use batches.")),
             List.of(new Promise(Guarantee.AT_LEAST_ONCE, site)),
             List.of(site));
     PipelineVerdict audit =

@@ -9,7 +9,7 @@ import dev.eoslint.analyzer.model.Counterexample;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Finding;
-import dev.eoslint.analyzer.rule.Remedy;
+import dev.eoslint.analyzer.rule.FixDetails;
 import dev.eoslint.analyzer.rule.Severity;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -28,8 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class SharedCauseReportsTest {
   private static final String FILE = "Ferry.java";
   private static final String CODE = "if (isNew(<id>)) {\n  write();\n}";
-  private static final Remedy.Cause CAUSE =
-      new Remedy.Cause(line(1), "The listener has no duplicate check.");
+  private static final FixDetails.Cause CAUSE =
+      new FixDetails.Cause(line(1), "The listener has no duplicate check.");
 
   private final ByteArrayOutputStream closing = new ByteArrayOutputStream();
   @TempDir private Path root;
@@ -218,7 +218,7 @@ final class SharedCauseReportsTest {
             Optional.empty(),
             false,
             List.of(),
-            new Remedy(Optional.of(Remedy.Snippet.java(code)), Optional.of(CAUSE))));
+            new FixDetails(Optional.of(FixDetails.Snippet.java(code)), Optional.of(CAUSE))));
   }
 
   private static Site line(int number) {

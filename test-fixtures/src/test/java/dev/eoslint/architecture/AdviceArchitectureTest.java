@@ -5,42 +5,42 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.domain.JavaCodeUnitAccess;
-import dev.eoslint.analyzer.rule.Advice;
+import dev.eoslint.analyzer.rule.FixDetails;
 import dev.eoslint.analyzer.rule.Problem;
-import dev.eoslint.analyzer.rule.Remedy;
+import dev.eoslint.analyzer.rule.SuggestedFix;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Advice is chosen once, by {@link Advice}, and from cures that state what they need. */
+/** A fix is chosen once, by {@link SuggestedFix}, and from candidates that state what they need. */
 final class AdviceArchitectureTest {
 
   @Test
-  void onlyAdviceMakesJavaCode() {
-    assertThat(callsOf(Remedy.Snippet.class, "java").map(AdviceArchitectureTest::classOf))
-        .containsOnly("Advice");
+  void onlySuggestedFixMakesJavaCode() {
+    assertThat(callsOf(FixDetails.Snippet.class, "java").map(AdviceArchitectureTest::classOf))
+        .containsOnly("SuggestedFix");
   }
 
   /** The others write an entry of the settings, a suppression, and a masked copy. */
   @Test
   void snippetsInOtherLanguagesHaveFewAuthors() {
     assertThat(
-            ProductClasses.ALL.get(Remedy.Snippet.class).getConstructorCallsToSelf().stream()
+            ProductClasses.ALL.get(FixDetails.Snippet.class).getConstructorCallsToSelf().stream()
                 .map(call -> call.getOriginOwner().getSimpleName()))
-        .isSubsetOf("Snippet", "Remedy", "SettingsEntry", "AcceptingComment");
+        .isSubsetOf("Snippet", "FixDetails", "SettingsEntry", "AcceptingComment");
   }
 
   /** {@code NotChecked} passes on the snippet of an item or a finding. */
   @Test
-  void onlyAdviceAttachesSnippet() {
+  void onlySuggestedFixAttachesSnippet() {
     assertThat(callsOf(Problem.class, "withSnippet").map(AdviceArchitectureTest::classOf))
-        .containsOnly("Advice", "NotChecked");
+        .containsOnly("SuggestedFix", "NotChecked");
   }
 
   /** {@code PerInstanceId} gets problems that have no fix yet. */
   @Test
   void noRuleChangesTheFixOfProblemThatItIsGiven() {
     assertThat(
-            Stream.concat(callsOf(Problem.class, "withFix"), callsOf(Advice.class, "addTo"))
+            Stream.concat(callsOf(Problem.class, "withFix"), callsOf(SuggestedFix.class, "addTo"))
                 .filter(call -> call.getOriginOwner().getName().startsWith("dev.eoslint.rules."))
                 .map(call -> call.getOrigin())
                 .filter(AdviceArchitectureTest::takesProblem)

@@ -3,7 +3,7 @@ package dev.eoslint.fix;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.analyzer.rule.Finding;
-import dev.eoslint.analyzer.rule.Remedy;
+import dev.eoslint.analyzer.rule.FixDetails;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -72,6 +72,6 @@ final class AdvisedService {
 
   /** Returns the code of a finding; an empty string if it has none. */
   static String codeOf(Finding finding) {
-    return finding.remedy().snippet().map(Remedy.Snippet::text).orElse("");
+    return finding.fixDetails().snippet().map(FixDetails.Snippet::text).orElse("");
   }
 }

@@ -50,7 +50,9 @@ final class CuresTest {
             it ->
                 cure.onPage()
                     ? pageOf(it.rule())
-                    : it.fix() + " " + it.remedy().snippet().map(code -> code.text()).orElse(""))
+                    : it.fix()
+                        + " "
+                        + it.fixDetails().snippet().map(code -> code.text()).orElse(""))
         .as("the advice before the edit")
         .anyMatch(advice -> advice.contains(cure.advice()));
     Set<String> others =

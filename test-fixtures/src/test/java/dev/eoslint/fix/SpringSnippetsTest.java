@@ -329,14 +329,14 @@ final class SpringSnippetsTest {
   }
 
   private String codeOf(String rule) {
-    String code = only(rule).remedy().snippet().orElseThrow().text();
+    String code = only(rule).fixDetails().snippet().orElseThrow().text();
     assertThat(code.lines()).hasSizeLessThanOrEqualTo(5).allMatch(line -> line.length() <= 92);
     return code;
   }
 
   /** Returns the code of a fix with a recoverer, which is longer than others. */
   private String processorOf(String rule) {
-    String code = only(rule).remedy().snippet().orElseThrow().text();
+    String code = only(rule).fixDetails().snippet().orElseThrow().text();
     assertThat(code.lines()).allMatch(line -> line.length() <= 92);
     return code;
   }

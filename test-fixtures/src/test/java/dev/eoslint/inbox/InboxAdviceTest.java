@@ -124,7 +124,7 @@ final class InboxAdviceTest {
     Finding finding = findingOf(listener);
 
     assertThat(finding.fix()).contains(words);
-    assertThat(finding.remedy().snippet()).isEmpty();
+    assertThat(finding.fixDetails().snippet()).isEmpty();
   }
 
   @Test
@@ -135,7 +135,7 @@ final class InboxAdviceTest {
         .contains("Return a rejection as the outcome");
 
     String apart = "void bill(Order order) { till.apart(order); ADD SEND } @Autowired Till till;";
-    assertThat(firstWriteOf(new Billing(root, false).listening(apart, TILL)).remedy().snippet())
+    assertThat(firstWriteOf(new Billing(root, false).listening(apart, TILL)).fixDetails().snippet())
         .isEmpty();
   }
 
@@ -177,7 +177,7 @@ final class InboxAdviceTest {
                     Billing.TWO_DATABASES));
 
     assertThat(finding.fix()).startsWith("In each database that it writes to");
-    assertThat(finding.remedy().snippet()).isEmpty();
+    assertThat(finding.fixDetails().snippet()).isEmpty();
   }
 
   @Test
@@ -212,7 +212,7 @@ final class InboxAdviceTest {
                     "void bill(Order order) { ADD }",
                     Billing.TWO_DATABASES + factory.formatted(scope)));
 
-    assertThat(finding.fix() + finding.remedy().snippet()).contains(part);
+    assertThat(finding.fix() + finding.fixDetails().snippet()).contains(part);
   }
 
   @Test
@@ -268,7 +268,7 @@ final class InboxAdviceTest {
             .with("3.5.6", "", "com.atomikos:transactions-spring-boot3-starter")
             .listening("void bill(Order order) { ADD }", "");
 
-    assertThat(firstWriteOf(service).remedy().snippet()).isEmpty();
+    assertThat(firstWriteOf(service).fixDetails().snippet()).isEmpty();
   }
 
   @Test
@@ -297,7 +297,7 @@ final class InboxAdviceTest {
   }
 
   private static String codeOf(Finding finding) {
-    assertThat(finding.remedy().snippet()).as(finding.fix()).isPresent();
-    return finding.remedy().snippet().orElseThrow().text();
+    assertThat(finding.fixDetails().snippet()).as(finding.fix()).isPresent();
+    return finding.fixDetails().snippet().orElseThrow().text();
   }
 }

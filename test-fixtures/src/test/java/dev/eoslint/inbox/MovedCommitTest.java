@@ -129,7 +129,7 @@ final class MovedCommitTest {
   void givesOnlyTheGoalFor(String method) throws Exception {
     assertThat(writesOf(method))
         .isNotEmpty()
-        .allSatisfy(finding -> assertThat(finding.remedy().snippet()).isEmpty());
+        .allSatisfy(finding -> assertThat(finding.fixDetails().snippet()).isEmpty());
   }
 
   @ParameterizedTest
@@ -137,7 +137,7 @@ final class MovedCommitTest {
   void givesCodeFor(String method) throws Exception {
     assertThat(writesOf(method))
         .isNotEmpty()
-        .allSatisfy(finding -> assertThat(finding.remedy().snippet()).isPresent());
+        .allSatisfy(finding -> assertThat(finding.fixDetails().snippet()).isPresent());
   }
 
   @ParameterizedTest
@@ -193,7 +193,7 @@ final class MovedCommitTest {
             finding -> {
               assertThat(finding.fix())
                   .startsWith("Open and commit that transaction inside the lock");
-              assertThat(finding.remedy().place()).isEmpty();
+              assertThat(finding.fixDetails().place()).isEmpty();
             });
   }
 
@@ -252,7 +252,7 @@ final class MovedCommitTest {
         .satisfies(
             finding -> {
               assertThat(finding.fix()).contains("after the tenant is set");
-              assertThat(finding.remedy().snippet()).isEmpty();
+              assertThat(finding.fixDetails().snippet()).isEmpty();
             });
   }
 

@@ -115,7 +115,7 @@ final class UndecidedWritesTest {
         .singleElement()
         .satisfies(
             finding ->
-                assertThat(finding.remedy().place().orElseThrow().cure().orElseThrow().text())
+                assertThat(finding.fixDetails().place().orElseThrow().fix().orElseThrow().text())
                     .contains("inbox.once()"));
   }
 

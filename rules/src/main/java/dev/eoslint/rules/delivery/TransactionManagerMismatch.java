@@ -11,14 +11,14 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionManagers;
 import dev.eoslint.analyzer.model.TransactionManagers.Bean;
 import dev.eoslint.analyzer.model.TransactionManagers.Kind;
-import dev.eoslint.analyzer.rule.Advice;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.FixDetails;
 import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
-import dev.eoslint.analyzer.rule.Remedy;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.analyzer.rule.SuggestedFix;
 import dev.eoslint.rules.hazard.SendProblems;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -104,7 +104,7 @@ public final class TransactionManagerMismatch implements Rule {
       problems.add(
           lookup.seeker() == Seeker.ANNOTATION
               ? problem.printedUnder(
-                  new Remedy.Cause(database.orElse(sites.get(0)), problem.message()))
+                  new FixDetails.Cause(database.orElse(sites.get(0)), problem.message()))
               : problem);
     }
     return problems;
@@ -114,11 +114,10 @@ public final class TransactionManagerMismatch implements Rule {
    * Returns the problem of a lookup. Those of an application that one fix settles share a cause.
    */
   private static Problem problem(ManagerLookup lookup) {
-    Advice advice = ManagerAdvice.of(lookup);
+    SuggestedFix fix = ManagerFixes.of(lookup);
     Problem problem =
-        advice
-            .addTo(Problem.at(lookup.site(), message(lookup)).withWhy(why(lookup)))
-            .withCause(List.of(lookup.managers().application(), advice.text(), lookup.unread()));
+        fix.addTo(Problem.at(lookup.site(), message(lookup)).withWhy(why(lookup)))
+            .withCause(List.of(lookup.managers().application(), fix.text(), lookup.unread()));
     Optional<Site> database = declarationOf(Kind.DATABASE, lookup.managers());
     if (database.isPresent() && !database.get().equals(lookup.site())) {
       problem = problem.withRelated(database.get(), "the database's transaction manager");
@@ -161,7 +160,7 @@ public final class TransactionManagerMismatch implements Rule {
   private static String rivals(List<Bean> candidates) {
     List<Kind> kinds = candidates.stream().map(Bean::kind).sorted().toList();
     if (candidates.get(0).primary()) {
-      return ManagerAdvice.names(candidates, "and") + " are primary";
+      return ManagerFixes.names(candidates, "and") + " are primary";
     }
     return kinds.equals(List.of(Kind.KAFKA, Kind.DATABASE))
         ? "both the database and Kafka have one"
@@ -176,7 +175,7 @@ public final class TransactionManagerMismatch implements Rule {
         .formatted(
             lookup.managers().ofStore().stream()
                 .findFirst()
-                .map(bean -> "the manager is named '%s'".formatted(ManagerAdvice.nameOf(bean)))
+                .map(bean -> "the manager is named '%s'".formatted(ManagerFixes.nameOf(bean)))
                 .orElse("Spring Boot creates none beside this manager"));
   }
 

@@ -3,9 +3,9 @@ package dev.eoslint.rules.effect;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.RetryContext;
-import dev.eoslint.analyzer.rule.Advice;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.analyzer.rule.SuggestedFix;
 import java.util.List;
 
 /**
@@ -23,14 +23,14 @@ record Compensations(List<RetryContext.Compensation> all) {
             .toList());
   }
 
-  /** Returns the {@code usual} advice for a request, unless it is undone or undoes another. */
-  Advice advise(Effect call, Advice usual) {
+  /** Returns the {@code usual} fix for a request, unless it is undone or undoes another. */
+  SuggestedFix fixFor(Effect call, SuggestedFix usual) {
     boolean paired =
         all.stream()
             .anyMatch(
                 each ->
                     each.undo().equals(call.site()) || each.request().site().equals(call.site()));
-    return paired ? Advice.of(MOVE) : usual;
+    return paired ? SuggestedFix.of(MOVE) : usual;
   }
 
   /** Returns the problems, of which those that only undo a request are infos. */

@@ -11,13 +11,13 @@ import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Pipeline;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionScope;
-import dev.eoslint.analyzer.rule.Advice;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.analyzer.rule.SuggestedFix;
 import dev.eoslint.rules.hazard.HarmTexts;
 import dev.eoslint.rules.hazard.ProvenHarms;
 import java.util.ArrayList;
@@ -63,14 +63,15 @@ public final class DuplicateCheckSkipsSend implements Rule {
    * Returns the duplicate check as code where a retry throws or changes its outcome, if all writes
    * go to a relational database.
    */
-  private static Optional<Advice> storedOutcome(ProvenHarm harm, KafkaApplication application) {
+  private static Optional<SuggestedFix> storedOutcome(
+      ProvenHarm harm, KafkaApplication application) {
     return harm.kind() == ProvenHarm.Kind.SEND_SKIPPED
         ? Optional.empty()
-        : inboxAt(harm, application).map(InboxAdvice::forListener);
+        : inboxAt(harm, application).map(InboxFixes::forListener);
   }
 
-  /** Returns the advice of an inbox, if all that the flow stores is in a relational database. */
-  private static Optional<InboxAdvice> inboxAt(ProvenHarm harm, KafkaApplication application) {
+  /** Returns the fix of an inbox, if all that the flow stores is in a relational database. */
+  private static Optional<InboxFixes> inboxAt(ProvenHarm harm, KafkaApplication application) {
     EventKey key = EffectFixes.forRecords(application).keyAt(harm.site(), harm.path());
     boolean relational =
         key.context().database().isPresent()
@@ -79,7 +80,7 @@ public final class DuplicateCheckSkipsSend implements Rule {
                 .map(each -> each.effect().kind().domain())
                 .allMatch(
                     domain -> domain == FailureDomain.RELATIONAL_DATABASE || !domain.remembers());
-    return relational ? Optional.of(new InboxAdvice(key, application)) : Optional.empty();
+    return relational ? Optional.of(new InboxFixes(key, application)) : Optional.empty();
   }
 
   /** Points at the send that the retry makes in place of the reported one. */
@@ -152,7 +153,7 @@ public final class DuplicateCheckSkipsSend implements Rule {
         "Skip only the writes for a known record, and send on every delivery. If the send reports an outcome, send the stored one.";
     return inboxAt(harm, application)
         .map(inbox -> inbox.orElse(goal))
-        .orElseGet(() -> Advice.of(goal))
+        .orElseGet(() -> SuggestedFix.of(goal))
         .addTo(
             problem(send)
                 .withWhy(
@@ -161,11 +162,11 @@ public final class DuplicateCheckSkipsSend implements Rule {
                 .withRelated(transaction.begin(), transaction.kind().phrase()));
   }
 
-  private static Problem withoutTransaction(GuardedSend send, Optional<Advice> inbox) {
+  private static Problem withoutTransaction(GuardedSend send, Optional<SuggestedFix> inbox) {
     return inbox
         .orElseGet(
             () ->
-                Advice.of(
+                SuggestedFix.of(
                     "Apply the duplicate check only to the writes outside Kafka, send on every delivery and wait for the result."
                         + " Deduplicate downstream by event id."))
         .addTo(problem(send))

@@ -9,8 +9,8 @@ import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionScope;
-import dev.eoslint.analyzer.rule.Advice;
 import dev.eoslint.analyzer.rule.SettingsEntry;
+import dev.eoslint.analyzer.rule.SuggestedFix;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -67,50 +67,53 @@ public record EffectFixes(KafkaApplication application, boolean commitsOffsets) 
     return flow.origin().kind() != Flow.Kind.PRODUCER;
   }
 
-  Advice of(Effect effect) {
+  SuggestedFix of(Effect effect) {
     EventKey key = keyAt(effect.site(), effect.path());
     // The caller of a library has no hand on the request that it builds.
     if (effect.kind().isRequest() && effect.site().library().isPresent()) {
-      return Advice.of(
+      return SuggestedFix.of(
           "Pass an idempotency key if the library takes one, or else store the id after the call and skip known ids.");
     }
     String id = "the " + key.subject() + " id";
     String choice = " " + key.choice(effect);
     return switch (effect.kind()) {
-      case HTTP -> new RequestAdvice(key, effect).forHttp();
-      case ENTITY, SQL -> new InboxAdvice(key, application).forWrite(effect);
+      case HTTP -> new RequestFixes(key, effect).forHttp();
+      case ENTITY, SQL -> new InboxFixes(key, application).forWrite(effect);
       case MAIL, NOTIFICATION, PROCESS ->
-          new InboxAdvice(key, application).forCallWithoutKey(effect);
-      case DOCUMENT -> new NoSqlAdvice(key, effect).forDocument();
-      case NOSQL -> new NoSqlAdvice(key, effect).forUpdate();
-      case KEY_VALUE_STORE -> new NoSqlAdvice(key, effect).forEntry();
+          new InboxFixes(key, application).forCallWithoutKey(effect);
+      case DOCUMENT -> new NoSqlFixes(key, effect).forDocument();
+      case NOSQL -> new NoSqlFixes(key, effect).forUpdate();
+      case KEY_VALUE_STORE -> new NoSqlFixes(key, effect).forEntry();
       case REMOTE_CALL ->
-          Advice.of(
+          SuggestedFix.of(
               "Pass "
                   + id
                   + " in the request field or metadata that the service deduplicates on."
                   + choice);
-      case PAYMENT -> Advice.of("Pass " + id + " as the provider's idempotency key." + choice);
+      case PAYMENT ->
+          SuggestedFix.of("Pass " + id + " as the provider's idempotency key." + choice);
       case SEARCH, OBJECT ->
-          Advice.of("Store it under " + id + ", so that a retry overwrites it." + choice);
+          SuggestedFix.of("Store it under " + id + ", so that a retry overwrites it." + choice);
       case MESSAGE ->
-          Advice.of(
+          SuggestedFix.of(
               "Set the broker's deduplication id to "
                   + id
                   + ", or put it into the message for the receiver to deduplicate on."
                   + choice);
       case WORKFLOW ->
-          Advice.of("Start it under " + id + ", and have the engine reject a duplicate." + choice);
+          SuggestedFix.of(
+              "Start it under " + id + ", and have the engine reject a duplicate." + choice);
       case FILE ->
-          Advice.of("Write one file per " + key.subject() + " id instead of appending." + choice);
+          SuggestedFix.of(
+              "Write one file per " + key.subject() + " id instead of appending." + choice);
     };
   }
 
   /** Returns the fix for an effect whose duplicate check does not stop every retry. */
-  Advice besideCheck(Effect effect, IdempotencyEvidence.Kind flaw) {
+  SuggestedFix besideCheck(Effect effect, IdempotencyEvidence.Kind flaw) {
     return switch (effect.kind()) {
       case MAIL, NOTIFICATION, PROCESS ->
-          Advice.of(
+          SuggestedFix.of(
               flaw == IdempotencyEvidence.Kind.LATE_MARK
                   ? "No check can rule out a crash right after the call. Pass an idempotency key if the receiver takes one, or else accept the risk by suppressing this finding."
                   : "Make this the last call before the record is stored as processed, so that only a crash in between repeats it.");
@@ -118,17 +121,17 @@ public record EffectFixes(KafkaApplication application, boolean commitsOffsets) 
     };
   }
 
-  Advice ofRejectedInsert(Effect insert) {
+  SuggestedFix ofRejectedInsert(Effect insert) {
     if (insert.evidence().stream()
         .anyMatch(each -> each.kind() == IdempotencyEvidence.Kind.QUEUED_DELETE)) {
-      return Advice.of("Call flush() between the delete and the insert.");
+      return SuggestedFix.of("Call flush() between the delete and the insert.");
     }
     return insert.kind().domain() == FailureDomain.RELATIONAL_DATABASE
         ? of(insert)
-        : Advice.of(
+        : SuggestedFix.of(
             "Insert it only if it is missing, keep Kafka sends outside that check, and make later writes safe to repeat."
                 + (insert.kind() == EffectKind.NOSQL && insert.call().contains("Mongo")
-                    ? NoSqlAdvice.OF_GUARDED_UPSERT
+                    ? NoSqlFixes.OF_GUARDED_UPSERT
                     : ""));
   }
 
@@ -136,17 +139,17 @@ public record EffectFixes(KafkaApplication application, boolean commitsOffsets) 
    * Returns the fix for a call whose code is not available, of which only the user knows whether a
    * repeat is safe.
    */
-  Advice ofUnknownCall(Effect call) {
+  SuggestedFix ofUnknownCall(Effect call) {
     String choice = keyAt(call.site(), call.path()).choice(call);
-    return Advice.of(
+    return SuggestedFix.of(
             "Pass an 'idempotencyKey' that the receiver deduplicates on, or declare the call in .eoslint.yml if a repeat is safe. "
                 + choice)
         .showing(SettingsEntry.snippetOf(call));
   }
 
   /** Returns the fix for a statement or script that may well be safe to repeat already. */
-  static Advice ofUnreadWrite(Effect write) {
-    return Advice.of(
+  static SuggestedFix ofUnreadWrite(Effect write) {
+    return SuggestedFix.of(
             SettingsEntry.methodOf(write).isPresent()
                 ? "Make sure that a repeat changes nothing, and then declare the call under 'effects' in .eoslint.yml."
                 : "Make sure that a repeat changes nothing. Then give the call a method of its own, and declare that under 'effects' in .eoslint.yml.")

@@ -4,7 +4,7 @@ import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.FixContext;
 import dev.eoslint.analyzer.model.FixContext.RecordVariable;
 import dev.eoslint.analyzer.model.Flow;
-import dev.eoslint.analyzer.rule.Remedy;
+import dev.eoslint.analyzer.rule.FixDetails;
 import java.util.Optional;
 
 /**
@@ -72,10 +72,11 @@ record EventKey(Optional<Flow> flow, boolean ofRecord) {
   }
 
   /** Returns the cause that the findings of this flow share. */
-  Optional<Remedy.Cause> cause(String fault) {
+  Optional<FixDetails.Cause> cause(String fault) {
     return flow.map(
         known ->
-            new Remedy.Cause(known.entry(), "'%s' %s.".formatted(known.origin().name(), fault)));
+            new FixDetails.Cause(
+                known.entry(), "'%s' %s.".formatted(known.origin().name(), fault)));
   }
 
   private Optional<String> ownRecord(Effect effect) {

@@ -10,7 +10,6 @@ import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionScope;
-import dev.eoslint.analyzer.rule.Advice;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.ListenerAdviser;
 import dev.eoslint.analyzer.rule.Needs;
@@ -18,6 +17,7 @@ import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.analyzer.rule.SuggestedFix;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -55,8 +55,8 @@ public final class ExternalEffectInTransaction implements Rule, ListenerAdviser 
               "in a transactional pipeline", "An abort has the record delivered again"));
 
   @Override
-  public Advice forDatabaseWrites(Flow listener, KafkaApplication application) {
-    return new InboxAdvice(new EventKey(Optional.of(listener), /* ofRecord= */ true), application)
+  public SuggestedFix forDatabaseWrites(Flow listener, KafkaApplication application) {
+    return new InboxFixes(new EventKey(Optional.of(listener), /* ofRecord= */ true), application)
         .forListener();
   }
 

@@ -14,7 +14,6 @@ import dev.eoslint.analyzer.model.Pipeline;
 import dev.eoslint.analyzer.model.SideWork;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Suspect;
-import dev.eoslint.analyzer.rule.Advice;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Mitigation;
 import dev.eoslint.analyzer.rule.Needs;
@@ -22,6 +21,7 @@ import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.analyzer.rule.SuggestedFix;
 import dev.eoslint.rules.hazard.HazardText;
 import dev.eoslint.rules.hazard.ProvenHarms;
 import java.util.ArrayList;
@@ -88,16 +88,14 @@ public final class ExternalEffectWithoutIdempotencyKey implements Rule {
     // A flaw in a duplicate check adds nothing to a write that is reported as unprotected.
     Set<Site> unprotected = problems.stream().map(Problem::site).collect(Collectors.toSet());
     new ProvenHarms(application, ProvenHarm.Kind.GUARD_DEFEATED)
-        .problems(harm -> Stream.of(), harm -> adviceForStore(harm, application)).stream()
+        .problems(harm -> Stream.of(), harm -> fixForStore(harm, application)).stream()
             .filter(flaw -> !unprotected.contains(flaw.site()))
             .forEach(problems::add);
     return Compensations.of(application).weigh(problems);
   }
 
-  /**
-   * The lookup may be no duplicate check at all, so the advice is that for an unprotected write.
-   */
-  private static Optional<Advice> adviceForStore(ProvenHarm flaw, KafkaApplication application) {
+  /** The lookup may be no duplicate check at all, so the fix is that for an unprotected write. */
+  private static Optional<SuggestedFix> fixForStore(ProvenHarm flaw, KafkaApplication application) {
     return application.flows().stream()
         .flatMap(flow -> flow.effects().stream())
         .map(Flow.SideEffect::effect)

@@ -1,6 +1,6 @@
 package dev.eoslint.rules.effect;
 
-import dev.eoslint.analyzer.model.Cure;
+import dev.eoslint.analyzer.model.CandidateFix;
 import dev.eoslint.analyzer.model.FixContext.RecordVariable;
 import dev.eoslint.analyzer.model.InboxCall;
 import dev.eoslint.analyzer.model.InboxCall.Sender;
@@ -17,8 +17,8 @@ import java.util.List;
 record InboxCode(InboxCall call, InboxCall.Id id, EventKey key, boolean decidesSends) {
   private static final String EVENT_ID = "<a text that only this event has>";
 
-  /** Returns the cure, with these remarks as comments after its code. */
-  Cure cure(List<String> remarks) {
+  /** Returns the fix, with these remarks as comments after its code. */
+  CandidateFix fix(List<String> remarks) {
     String work = decidesSends ? "checks and database writes" : "database writes";
     String adding =
         call.type().exists()
@@ -44,7 +44,7 @@ record InboxCode(InboxCall call, InboxCall.Id id, EventKey key, boolean decidesS
           "// Callers without a record need a copy of %s() as it is".formatted(call.method()));
     }
     remarks.forEach(remark -> lines.add("// " + remark));
-    return Cure.inJava(text, String.join("\n", lines), call.needs()).calling(call.type());
+    return CandidateFix.inJava(text, String.join("\n", lines), call.needs()).calling(call.type());
   }
 
   private String method() {

@@ -27,7 +27,7 @@ public record RepeatedEffects(String where, String cause) {
         effect.isUnguarded() ? Optional.of(unguarded(effect)) : guardedElsewhere(effect);
     return problem.map(
         found ->
-            Compensations.of(fixes.application()).advise(effect, fixes.of(effect)).addTo(found));
+            Compensations.of(fixes.application()).fixFor(effect, fixes.of(effect)).addTo(found));
   }
 
   /** Returns the same for code outside of Kafka transactions, where less may be at stake. */

@@ -7,10 +7,10 @@ import dev.eoslint.analyzer.model.EffectKind;
 import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.IdempotencyEvidence.Kind;
-import dev.eoslint.analyzer.rule.Advice;
 import dev.eoslint.analyzer.rule.BusinessCalls;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.analyzer.rule.SuggestedFix;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -149,7 +149,7 @@ public record TransactionalEffects(RepeatedEffects wording) {
         .map(
             problem ->
                 Compensations.of(fixes.application())
-                    .advise(effect, fixes.besideCheck(effect, flaw))
+                    .fixFor(effect, fixes.besideCheck(effect, flaw))
                     .addTo(problem));
   }
 
@@ -177,7 +177,7 @@ public record TransactionalEffects(RepeatedEffects wording) {
         .map(
             problem ->
                 Compensations.of(fixes.application())
-                    .advise(effect, remedy(effect, fixes))
+                    .fixFor(effect, usualFix(effect, fixes))
                     .addTo(RepeatedEffects.explained(problem, effect, effect.evidence())));
   }
 
@@ -208,7 +208,7 @@ public record TransactionalEffects(RepeatedEffects wording) {
         });
   }
 
-  private static Advice remedy(Effect effect, EffectFixes fixes) {
+  private static SuggestedFix usualFix(Effect effect, EffectFixes fixes) {
     if (!effect.kind().isRequest()
         && (effect.basis() == Basis.UNKNOWN_EFFECT || effect.basis() == Basis.SEEMS_REPEATABLE)) {
       return EffectFixes.ofUnreadWrite(effect);

@@ -1,9 +1,9 @@
 package dev.eoslint.rules.hazard;
 
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
-import dev.eoslint.analyzer.rule.Advice;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.analyzer.rule.SuggestedFix;
 import java.util.Optional;
 
 /** Describes each kind of harm in words that fit any framework. */
@@ -16,14 +16,14 @@ public final class HarmTexts {
       "Call get() on the future of each send, and let its exception propagate.";
   private static final String FAILS = "the call that can fail";
 
-  private final Optional<Advice> fitted;
+  private final Optional<SuggestedFix> fitted;
 
-  private HarmTexts(Optional<Advice> fitted) {
+  private HarmTexts(Optional<SuggestedFix> fitted) {
     this.fitted = fitted;
   }
 
   /** Returns the problem of a harm, with the usual fix unless there is one {@code fitted} to it. */
-  public static Problem problem(ProvenHarm harm, Optional<Advice> fitted) {
+  public static Problem problem(ProvenHarm harm, Optional<SuggestedFix> fitted) {
     return new HarmTexts(fitted).describe(harm);
   }
 
@@ -289,8 +289,8 @@ public final class HarmTexts {
   }
 
   private Problem at(ProvenHarm harm, String message, String why, String fix, String other) {
-    Advice advice = fitted.orElseGet(() -> Advice.of(fix));
-    return withOther(advice.addTo(Problem.at(harm.site(), message).withWhy(why)), harm, other);
+    SuggestedFix chosen = fitted.orElseGet(() -> SuggestedFix.of(fix));
+    return withOther(chosen.addTo(Problem.at(harm.site(), message).withWhy(why)), harm, other);
   }
 
   private static Problem withOther(Problem problem, ProvenHarm harm, String other) {

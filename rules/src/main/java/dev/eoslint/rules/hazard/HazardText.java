@@ -5,8 +5,8 @@ import dev.eoslint.analyzer.model.Explanation;
 import dev.eoslint.analyzer.model.Proof;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
-import dev.eoslint.analyzer.rule.Advice;
 import dev.eoslint.analyzer.rule.Problem;
+import dev.eoslint.analyzer.rule.SuggestedFix;
 import java.util.Optional;
 
 /** Words that fit any framework, for the parts that a hazard's own explanation leaves out. */
@@ -37,7 +37,7 @@ public record HazardText(String message, String why, String fix) {
   /** Returns the same for a send to {@code topic}. */
   Problem at(Site site, Explanation own, Value topic) {
     String text = own.message().orElse(message);
-    return Advice.choose(own.cures(), own.fix().orElse(fix))
+    return SuggestedFix.choose(own.candidates(), own.fix().orElse(fix))
         .addTo(
             Problem.at(site, text.replace(Explanation.SEND, SendProblems.sendTo(topic)))
                 .withWhy(own.why().orElse(why)));

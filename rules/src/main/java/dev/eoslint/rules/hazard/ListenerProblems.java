@@ -45,7 +45,7 @@ public final class ListenerProblems {
 
   private static Problem ofHandler(
       ProvenHarm failure, FailureHandler handler, KafkaApplication application) {
-    ProvenHarm worded = failure.in(handler, RetryAdvice.of(application).wordsFor(failure));
+    ProvenHarm worded = failure.in(handler, RetryFixes.of(application).wordsFor(failure));
     return failure.kind() == ProvenHarm.Kind.SWALLOWED_IN_TRANSACTION
         ? committed(worded, handler)
         : withListeners(skipped(worded, handler), failure, application)

@@ -26,7 +26,7 @@ final class LoopProblems {
    */
   static Collection<Problem> of(List<ProvenHarm> harms, KafkaApplication application) {
     Map<Site, Problem> problems = new LinkedHashMap<>();
-    RetryAdvice retries = RetryAdvice.of(application);
+    RetryFixes retries = RetryFixes.of(application);
     for (ConsumerLoop loop : application.plainConsuming().plainLoops()) {
       for (ProvenHarm harm : harms) {
         harm.context(HarmContext.Loop.class)

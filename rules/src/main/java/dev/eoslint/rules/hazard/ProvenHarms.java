@@ -6,11 +6,11 @@ import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm.Kind;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TargetChoice;
-import dev.eoslint.analyzer.rule.Advice;
 import dev.eoslint.analyzer.rule.EvidenceTable;
 import dev.eoslint.analyzer.rule.Mitigation;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.analyzer.rule.SuggestedFix;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -74,27 +74,25 @@ public final class ProvenHarms {
     return problems(describe, harm -> Optional.empty());
   }
 
-  /**
-   * Returns the same, for a rule that also has its own advice for some harms in the usual words.
-   */
+  /** Returns the same, for a rule that also has its own fix for some harms in the usual words. */
   public List<Problem> problems(
       Function<ProvenHarm, Stream<Problem>> describe,
-      Function<ProvenHarm, Optional<Advice>> advise) {
+      Function<ProvenHarm, Optional<SuggestedFix>> ownFix) {
     List<Problem> problems = new ArrayList<>(harms.stream().flatMap(describe).distinct().toList());
     problems.addAll(LoopProblems.of(harms, application));
     problems.addAll(ListenerProblems.of(harms, application));
     problems.addAll(SendProblems.unconfirmed(harms));
     Set<Site> worded = problems.stream().map(Problem::site).collect(Collectors.toSet());
-    HarmAdvice advice = new HarmAdvice(application);
+    HarmFixes fixes = new HarmFixes(application);
     weighedBySite.values().stream()
         .map(same -> same.get(0))
         .filter(harm -> !worded.contains(harm.site()))
         .map(
             harm ->
-                HarmTexts.problem(harm, advise.apply(harm).or(() -> advice.of(harm)))
+                HarmTexts.problem(harm, ownFix.apply(harm).or(() -> fixes.of(harm)))
                     .withPath(harm.path()))
         .forEach(problems::add);
-    RetryAdvice retries = RetryAdvice.of(application);
+    RetryFixes retries = RetryFixes.of(application);
     return withCauses(
         problems.stream()
             .map(problem -> afterRemoval(problem.site(), retries).orElse(problem))
@@ -108,11 +106,11 @@ public final class ProvenHarms {
     return weighedBySite.containsKey(site);
   }
 
-  private Optional<Problem> afterRemoval(Site site, RetryAdvice advice) {
+  private Optional<Problem> afterRemoval(Site site, RetryFixes fixes) {
     return harms.stream()
         .filter(harm -> harm.site().equals(site))
         .findFirst()
-        .flatMap(advice::afterRemoval);
+        .flatMap(fixes::afterRemoval);
   }
 
   /** Returns a problem with the choices of the most certain of its harms. */

@@ -1,7 +1,7 @@
 package dev.eoslint.rules.offsets;
 
 import dev.eoslint.analyzer.model.Action;
-import dev.eoslint.analyzer.model.Cure;
+import dev.eoslint.analyzer.model.CandidateFix;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Pipeline;
@@ -10,9 +10,9 @@ import dev.eoslint.analyzer.model.Precondition.Need;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.model.UnmanagedContainer;
-import dev.eoslint.analyzer.rule.Advice;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.analyzer.rule.SuggestedFix;
 import dev.eoslint.rules.hazard.SendHelpers;
 import dev.eoslint.rules.setting.TwoClusters;
 import java.util.ArrayList;
@@ -41,9 +41,9 @@ final class ContainerOffsets {
         boolean inOrder = spans && transaction.offsetCommits().isEmpty();
         if (!inOrder
             && transaction.offsetCommits().stream().allMatch(ContainerOffsets::isByConsumer)) {
-          Advice advice = advice(transaction, container, pipeline, application);
+          SuggestedFix fix = fix(transaction, container, pipeline, application);
           problems(transaction, container, pipeline).stream()
-              .map(advice::addTo)
+              .map(fix::addTo)
               .map(problem -> SendHelpers.weigh(problem, transaction, application))
               .forEach(problems::add);
         }
@@ -121,18 +121,18 @@ final class ContainerOffsets {
   }
 
   /**
-   * Returns the advice that gives the container a manager, and has the listener's own transaction
-   * give way to that of the container.
+   * Returns the fix that gives the container a manager, and has the listener's own transaction give
+   * way to that of the container.
    */
-  private static Advice advice(
+  private static SuggestedFix fix(
       TransactionScope transaction,
       UnmanagedContainer container,
       Pipeline pipeline,
       KafkaApplication application) {
     Need oneCluster = Precondition.ONE_CLUSTER.holdsIf(!TwoClusters.spans(pipeline, transaction));
-    return Advice.choose(
+    return SuggestedFix.choose(
         List.of(
-            Cure.inWords(
+            CandidateFix.inWords(
                 container.fix() + toJoin(transaction, pipeline, application), List.of(oneCluster))),
         TwoClusters.OFFSETS);
   }

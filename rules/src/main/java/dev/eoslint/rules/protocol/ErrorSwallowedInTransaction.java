@@ -14,7 +14,7 @@ import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.hazard.ProvenHarms;
-import dev.eoslint.rules.hazard.RetryAdvice;
+import dev.eoslint.rules.hazard.RetryFixes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -55,7 +55,7 @@ public final class ErrorSwallowedInTransaction implements Rule {
   @Override
   public List<Problem> judge(KafkaApplication application) {
     ProvenHarms harms = new ProvenHarms(application, ProvenHarm.Kind.SWALLOWED_IN_TRANSACTION);
-    RetryAdvice retries = RetryAdvice.of(application);
+    RetryFixes retries = RetryFixes.of(application);
     List<Problem> problems =
         new ArrayList<>(
             harms.problems(

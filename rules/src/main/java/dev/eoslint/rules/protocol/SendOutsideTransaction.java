@@ -10,9 +10,9 @@ import dev.eoslint.analyzer.model.Proof;
 import dev.eoslint.analyzer.model.SettingResolver;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.FixDetails;
 import dev.eoslint.analyzer.rule.Needs;
 import dev.eoslint.analyzer.rule.Problem;
-import dev.eoslint.analyzer.rule.Remedy;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
@@ -112,7 +112,8 @@ public final class SendOutsideTransaction implements Rule {
   /** Has the sends of one file that need the same change printed together. */
   private static Stream<Problem> asOneMessage(List<Problem> alike) {
     Site first = alike.stream().map(Problem::site).min(Site::compareTo).orElseThrow();
-    return alike.stream().map(each -> each.printedUnder(new Remedy.Cause(first, each.message())));
+    return alike.stream()
+        .map(each -> each.printedUnder(new FixDetails.Cause(first, each.message())));
   }
 
   private static Problem ofTemplate(DeliveryHazard.SendWithoutTransaction send) {

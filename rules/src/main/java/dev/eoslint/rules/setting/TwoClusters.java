@@ -1,8 +1,8 @@
 package dev.eoslint.rules.setting;
 
+import dev.eoslint.analyzer.model.CandidateFix;
 import dev.eoslint.analyzer.model.Client;
 import dev.eoslint.analyzer.model.ClientConfig;
-import dev.eoslint.analyzer.model.Cure;
 import dev.eoslint.analyzer.model.DeliveryHazard.StraySend;
 import dev.eoslint.analyzer.model.Explanation;
 import dev.eoslint.analyzer.model.Flow;
@@ -15,7 +15,7 @@ import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.model.Value;
-import dev.eoslint.analyzer.rule.Advice;
+import dev.eoslint.analyzer.rule.SuggestedFix;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -25,12 +25,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The advice for clients of different clusters, which cannot share a transaction, and whether code
+ * The fix for clients of different clusters, which cannot share a transaction, and whether code
  * follows it.
  */
 public final class TwoClusters {
 
-  /** The advice for offsets that their transaction cannot hold. */
+  /** The fix for offsets that their transaction cannot hold. */
   public static final String OFFSETS =
       "The consumer and the producer use different clusters, and no transaction spans both. Commit"
           + " the offsets through the consumer only after the transaction has committed, with"
@@ -83,8 +83,8 @@ public final class TwoClusters {
     return transaction.producer().filter(it -> areApart(pipeline.consumer(), it)).isPresent();
   }
 
-  /** Returns the {@code usual} advice to send offsets, unless this transaction cannot hold them. */
-  public Advice ofOffsets(Site transaction, String usual) {
+  /** Returns the {@code usual} fix to send offsets, unless this transaction cannot hold them. */
+  public SuggestedFix ofOffsets(Site transaction, String usual) {
     return choose(usual, transactions.contains(transaction), OFFSETS);
   }
 
@@ -96,13 +96,13 @@ public final class TwoClusters {
     return transactions.contains(transaction) && committedFirst.getOrDefault(transaction, false);
   }
 
-  /** Returns the {@code usual} advice to join the input's transaction, unless this send cannot. */
-  public Advice ofSend(Site send, String usual) {
+  /** Returns the {@code usual} fix to join the input's transaction, unless this send cannot. */
+  public SuggestedFix ofSend(Site send, String usual) {
     return choose(usual, sends.contains(send), SEND);
   }
 
   /** Returns the same for a send that misses the transaction which begins at {@code begin}. */
-  public Advice ofSend(Site send, Site begin, String usual) {
+  public SuggestedFix ofSend(Site send, Site begin, String usual) {
     return choose(usual, isApart(send, begin), SEND);
   }
 
@@ -112,9 +112,10 @@ public final class TwoClusters {
     return isApart(send.site(), send.boundary()) ? words.withFix(SEND) : words;
   }
 
-  private static Advice choose(String usual, boolean apart, String otherwise) {
-    return Advice.choose(
-        List.of(Cure.inWords(usual, List.of(Precondition.ONE_CLUSTER.holdsIf(!apart)))), otherwise);
+  private static SuggestedFix choose(String usual, boolean apart, String otherwise) {
+    return SuggestedFix.choose(
+        List.of(CandidateFix.inWords(usual, List.of(Precondition.ONE_CLUSTER.holdsIf(!apart)))),
+        otherwise);
   }
 
   private boolean isApart(Site send, Site begin) {

@@ -136,7 +136,7 @@ final class PastedService {
 
   static String codeOf(Finding finding) {
     return finding
-        .remedy()
+        .fixDetails()
         .snippet()
         .orElseThrow(() -> new AssertionError("No code in " + finding))
         .text();

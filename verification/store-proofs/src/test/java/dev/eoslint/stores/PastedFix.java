@@ -42,7 +42,7 @@ final class PastedFix {
             .orElseThrow();
     String code =
         finding
-            .remedy()
+            .fixDetails()
             .snippet()
             .orElseThrow(() -> new AssertionError("No code in " + finding))
             .text();

@@ -184,7 +184,7 @@ public record InboxWriter(
 
   private static List<InboxClass> namedBy(Stream<Finding> findings) {
     return findings
-        .flatMap(finding -> finding.remedy().snippet().stream())
+        .flatMap(finding -> finding.fixDetails().snippet().stream())
         .flatMap(snippet -> snippet.inbox().stream())
         .toList();
   }

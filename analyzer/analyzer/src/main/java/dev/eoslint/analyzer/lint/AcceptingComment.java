@@ -5,7 +5,7 @@ import dev.eoslint.analyzer.lint.account.MainCheckAccount;
 import dev.eoslint.analyzer.lint.suppression.Suppression;
 import dev.eoslint.analyzer.lint.suppression.SuppressionInsertion;
 import dev.eoslint.analyzer.model.Site;
-import dev.eoslint.analyzer.rule.Remedy;
+import dev.eoslint.analyzer.rule.FixDetails;
 import dev.eoslint.analyzer.source.SourceTree;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param line names the line that it goes above
  * @param accepted names what it accepts
  */
-public record AcceptingComment(Remedy.Snippet code, String line, String accepted) {
+public record AcceptingComment(FixDetails.Snippet code, String line, String accepted) {
 
   /** Returns the comment for one place; empty in a file that takes none, such as JSON or Scala. */
   static Optional<AcceptingComment> ofPlace(Site site, SourceTree sources) {
@@ -45,8 +45,8 @@ public record AcceptingComment(Remedy.Snippet code, String line, String accepted
   }
 
   /** Returns the comment above a listener that accepts the places with these marks. */
-  public static Remedy.Snippet ofListener(List<String> marks) {
-    return new Remedy.Snippet(
+  public static FixDetails.Snippet ofListener(List<String> marks) {
+    return new FixDetails.Snippet(
         "java",
         "// eoslint:ignore[%s] %s <reason>"
             .formatted(
@@ -78,8 +78,8 @@ public record AcceptingComment(Remedy.Snippet code, String line, String accepted
                     : SuppressionInsertion.of(MainCheckAccount.RULE, site.startLine(), text));
   }
 
-  private static Remedy.Snippet code(SuppressionInsertion comment, String reason, Site site) {
-    return new Remedy.Snippet(
+  private static FixDetails.Snippet code(SuppressionInsertion comment, String reason, Site site) {
+    return new FixDetails.Snippet(
         site.isInCode() ? "java" : "text",
         (comment.beforeReason() + reason + comment.afterReason()).strip());
   }

@@ -75,7 +75,7 @@ record FindingMaker(LintSettings settings, Predicate<Problem> isPromised) {
         problem.evidence(),
         lowered,
         problem.circumstances(),
-        problem.remedy());
+        problem.fixDetails());
   }
 
   private static String whyLowered(Problem problem) {

@@ -13,7 +13,7 @@ import dev.eoslint.analyzer.lint.suppression.Suppression;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.UnreadInput;
 import dev.eoslint.analyzer.rule.Finding;
-import dev.eoslint.analyzer.rule.Remedy;
+import dev.eoslint.analyzer.rule.FixDetails;
 import dev.eoslint.analyzer.source.SourceTree;
 import java.util.Collections;
 import java.util.HashMap;
@@ -132,7 +132,7 @@ final class ItemSuppressions {
     // It is used even without items, which a run on some files may lack.
     names.forEach(suppressions::markUsed);
     if (!names.isEmpty()) {
-      Optional<Remedy.Cause> heading = Optional.of(cause.heading());
+      Optional<FixDetails.Cause> heading = Optional.of(cause.heading());
       account.unchecked().stream()
           .filter(item -> item.cause().equals(heading))
           .forEach(item -> apply(suppression, item));

@@ -152,7 +152,7 @@ record LibraryProblems(List<Flow> flows, Peers peers) {
         problem.evidence(),
         problem.proof(),
         problem.circumstances(),
-        problem.remedy(),
+        problem.fixDetails(),
         List.of());
   }
 }

@@ -6,8 +6,8 @@ import dev.eoslint.analyzer.lint.account.Sentences;
 import dev.eoslint.analyzer.lint.account.SharedCause;
 import dev.eoslint.analyzer.lint.account.UncheckedPlace;
 import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.FixDetails;
 import dev.eoslint.analyzer.rule.Problem;
-import dev.eoslint.analyzer.rule.Remedy;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.analyzer.source.SourceTree;
@@ -39,11 +39,11 @@ final class NotChecked {
   static List<Problem> in(
       List<CheckedItem> unchecked, List<SharedCause> causes, SourceTree sources) {
     List<UncheckedPlace> places = UncheckedPlace.of(unchecked);
-    Map<Remedy.Cause, Long> counts =
+    Map<FixDetails.Cause, Long> counts =
         places.stream()
-            .flatMap(place -> place.remedy().cause().stream())
+            .flatMap(place -> place.fixDetails().cause().stream())
             .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
-    Map<Remedy.Cause, AcceptingComment> shared = new HashMap<>();
+    Map<FixDetails.Cause, AcceptingComment> shared = new HashMap<>();
     causes.stream()
         .map(SharedCause::heading)
         .filter(cause -> counts.getOrDefault(cause, 0L) > 1)
@@ -57,7 +57,7 @@ final class NotChecked {
                 problem(
                     place,
                     place
-                        .remedy()
+                        .fixDetails()
                         .cause()
                         .map(shared::get)
                         .or(() -> AcceptingComment.ofPlace(place.site(), sources))))
@@ -67,9 +67,9 @@ final class NotChecked {
   /** Returns the problem of a place. The advice that does not fit into its fix ends its why. */
   private static Problem problem(UncheckedPlace place, Optional<AcceptingComment> comment) {
     Problem bare = Problem.at(place.site(), place.unknown()).withWhy(place.reason());
-    Problem caused = place.remedy().cause().map(bare::printedUnder).orElse(bare);
-    Problem problem = place.remedy().place().map(caused::reviewedAs).orElse(caused);
-    Optional<Remedy.Snippet> code = place.remedy().snippet();
+    Problem caused = place.fixDetails().cause().map(bare::printedUnder).orElse(bare);
+    Problem problem = place.fixDetails().place().map(caused::reviewedAs).orElse(caused);
+    Optional<FixDetails.Snippet> code = place.fixDetails().snippet();
     if (code.isEmpty() && comment.isPresent()) {
       String fix = place.step() + " " + comment.get().introduction();
       if (fits(Sentences.of(fix))) {

@@ -95,7 +95,7 @@ record Redaction(SecretMask secrets) {
         finding.evidence(),
         finding.lowered(),
         finding.circumstances(),
-        finding.remedy().mapTexts(this::of));
+        finding.fixDetails().mapTexts(this::of));
   }
 
   private Coverage of(Coverage coverage) {

@@ -2,7 +2,7 @@ package dev.eoslint.analyzer.verdict;
 
 import dev.eoslint.analyzer.model.Claim;
 import dev.eoslint.analyzer.model.Flow;
-import dev.eoslint.analyzer.model.guarantee.Advice;
+import dev.eoslint.analyzer.model.guarantee.CostAdvice;
 import dev.eoslint.analyzer.model.guarantee.Guarantee;
 import dev.eoslint.analyzer.model.guarantee.Verdict;
 import java.util.List;
@@ -13,7 +13,7 @@ final class Advisor {
 
   private Advisor() {}
 
-  static List<Advice> on(Flow flow, Verdict verdict) {
+  static List<CostAdvice> on(Flow flow, Verdict verdict) {
     Optional<Claim> transaction =
         flow.claims().stream()
             .filter(claim -> claim.fact() == Claim.Commit.IN_TRANSACTION)
@@ -27,7 +27,7 @@ final class Advisor {
         && !keepsState
         && verdict.guarantee() == Guarantee.EFFECTIVELY_ONCE) {
       return List.of(
-          new Advice(
+          new CostAdvice(
               "transaction-without-benefit",
               transaction.get().site(),
               "The transaction holds no output, and every effect absorbs a repetition. Committing"
@@ -36,7 +36,7 @@ final class Advisor {
     return flow.transactionPerRecord().stream()
         .map(
             begin ->
-                new Advice(
+                new CostAdvice(
                     "transaction-per-record",
                     begin,
                     "Each record has a transaction of its own, which costs several round trips and"

@@ -60,7 +60,8 @@ final class NotCheckedTest {
     assertThat(advice.find()).isTrue();
     int above = advice.group(1) == null ? Math.max(line, 1) : Integer.parseInt(advice.group(1));
     lines.add(
-        above - 1, problem.remedy().snippet().orElseThrow().text().replace("<reason>", "reviewed"));
+        above - 1,
+        problem.fixDetails().snippet().orElseThrow().text().replace("<reason>", "reviewed"));
 
     RuleCatalogue catalogue = new RuleCatalogue(List.of(), Set.of());
     ItemSuppressions items =

@@ -8,7 +8,7 @@ import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.PageText;
 import dev.eoslint.analyzer.rule.RelatedSite;
-import dev.eoslint.analyzer.rule.Remedy;
+import dev.eoslint.analyzer.rule.FixDetails;
 import dev.eoslint.analyzer.rule.RuleDescription;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.analyzer.source.Notice;
@@ -85,7 +85,7 @@ public final class TestResults {
         Optional.empty(),
         false,
         List.of(),
-        Remedy.NONE);
+        FixDetails.NONE);
   }
 
   /** Returns the summary of a run with the default settings. */

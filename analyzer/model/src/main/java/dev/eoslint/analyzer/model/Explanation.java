@@ -10,10 +10,14 @@ import java.util.Optional;
  * @param message one sentence on what is wrong, in which {@link #SEND} may stand for the subject
  * @param why the consequence or the cause
  * @param fix the key or call that removes the hazard
- * @param cures what to advise instead of {@code fix}, in order, as far as their preconditions allow
+ * @param candidates what to suggest instead of {@code fix}, in order, as far as their preconditions
+ *     allow
  */
 public record Explanation(
-    Optional<String> message, Optional<String> why, Optional<String> fix, List<Cure> cures) {
+    Optional<String> message,
+    Optional<String> why,
+    Optional<String> fix,
+    List<CandidateFix> candidates) {
 
   /** Leaves all words to the rule. */
   public static final Explanation NONE =
@@ -22,12 +26,12 @@ public record Explanation(
   /** In a message about a send, stands for a subject such as {@code Send to 'orders'}. */
   public static final String SEND = "{send}";
 
-  /** Copies the cures. */
+  /** Copies the candidates. */
   public Explanation {
-    cures = List.copyOf(cures);
+    candidates = List.copyOf(candidates);
   }
 
-  /** Creates an explanation without cures. */
+  /** Creates an explanation without candidates. */
   public Explanation(Optional<String> message, Optional<String> why, Optional<String> fix) {
     this(message, why, fix, List.of());
   }
@@ -43,7 +47,7 @@ public record Explanation(
   }
 
   public Explanation withMessage(String text) {
-    return new Explanation(Optional.of(text), why, fix, cures);
+    return new Explanation(Optional.of(text), why, fix, candidates);
   }
 
   public Explanation withFix(String text) {
@@ -51,18 +55,19 @@ public record Explanation(
   }
 
   /**
-   * Returns this explanation with cures, so that its fix is only given if none of them can work.
+   * Returns this explanation with candidates, so that its fix is only given if none of them can
+   * work.
    */
-  public Explanation offering(List<Cure> offered) {
+  public Explanation offering(List<CandidateFix> offered) {
     return new Explanation(message, why, fix, offered);
   }
 
   /** Ends the reason, if this explanation gives one, with a sentence on what it rests on. */
   public Explanation assuming(String sentence) {
-    return new Explanation(message, why.map(text -> text + " " + sentence), fix, cures);
+    return new Explanation(message, why.map(text -> text + " " + sentence), fix, candidates);
   }
 
   public Explanation withWhy(String text) {
-    return new Explanation(message, Optional.of(text), fix, cures);
+    return new Explanation(message, Optional.of(text), fix, candidates);
   }
 }

@@ -2,7 +2,7 @@ package dev.eoslint.analyzer.model;
 
 import java.util.function.Predicate;
 
-/** Names the variables of a {@link Cure} so that they do not collide with the user's. */
+/** Names the variables of a {@link CandidateFix} so that they do not collide with the user's. */
 public final class FreeNames {
   private FreeNames() {}
 

@@ -4,7 +4,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What the code around a finding must be like for a {@link Cure} to work. */
+/** What the code around a finding must be like for a {@link CandidateFix} to work. */
 public enum Precondition {
   /** A second bean of one name keeps the application from starting. */
   MANAGER_NAME_FREE("no bean is named transactionManager"),
@@ -63,7 +63,7 @@ public enum Precondition {
     }
   }
 
-  /** A precondition of one cure, with its answer from the class that knows. */
+  /** A precondition of one candidate fix, with its answer from the class that knows. */
   public record Need(Precondition precondition, Answer answer) {}
 
   private final String clause;

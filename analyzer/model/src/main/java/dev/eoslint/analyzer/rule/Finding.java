@@ -26,7 +26,7 @@ import java.util.Optional;
  * @param evidence what a finding on a loss or duplicate rests on; empty for other findings
  * @param lowered whether it is an info only because of that evidence, and a warning in a strict run
  * @param circumstances the facts that can make it less severe than its rule
- * @param remedy its fix as code, and the cause that it shares with others
+ * @param fixDetails its fix as code, and the cause that it shares with others
  */
 public record Finding(
     String rule,
@@ -43,7 +43,7 @@ public record Finding(
     Optional<EvidenceClass> evidence,
     boolean lowered,
     List<Circumstance> circumstances,
-    Remedy remedy)
+    FixDetails fixDetails)
     implements Comparable<Finding> {
 
   /** Orders errors, warnings, lowered findings and then the other infos. */
@@ -89,7 +89,7 @@ public record Finding(
         Optional.empty(),
         false,
         List.of(),
-        Remedy.NONE);
+        FixDetails.NONE);
   }
 
   /** Returns the severity that it has in a strict run. */
@@ -115,7 +115,7 @@ public record Finding(
         evidence,
         lowered,
         circumstances,
-        remedy);
+        fixDetails);
   }
 
   /** Returns the parts, or else this finding. Baselines and fingerprints know only these. */

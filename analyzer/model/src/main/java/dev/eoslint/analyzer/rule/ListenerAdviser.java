@@ -3,8 +3,8 @@ package dev.eoslint.analyzer.rule;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.KafkaApplication;
 
-/** A rule whose cure for a whole listener also settles the writes that were not checked. */
+/** A rule whose fix for a whole listener also settles the writes that were not checked. */
 public interface ListenerAdviser {
   /** Returns how to keep a retry from repeating the listener's writes to a relational database. */
-  Advice forDatabaseWrites(Flow listener, KafkaApplication application);
+  SuggestedFix forDatabaseWrites(Flow listener, KafkaApplication application);
 }

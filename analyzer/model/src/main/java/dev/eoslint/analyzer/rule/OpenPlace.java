@@ -12,7 +12,7 @@ import java.util.function.UnaryOperator;
  * @param listeners the name of that listener, and then those of the others that get here
  * @param reason a sentence on why it was not checked
  * @param marks what a comment at the listener lists in order to accept it
- * @param cure what makes the listener's database writes safe, if that settles this call
+ * @param fix what makes the listener's database writes safe, if that settles this call
  */
 public record OpenPlace(
     Site listener,
@@ -20,7 +20,7 @@ public record OpenPlace(
     Work work,
     String reason,
     List<String> marks,
-    Optional<WayOut> cure) {
+    Optional<SuggestedFix> fix) {
 
   /** What the call does, as far as that decides how to make it safe. */
   public enum Work {
@@ -29,9 +29,6 @@ public record OpenPlace(
     REQUEST,
     UNKNOWN
   }
-
-  /** One way to settle the calls of a listener, with any code for it. */
-  public record WayOut(String text, Optional<Remedy.Snippet> code) {}
 
   /** Copies the lists. */
   public OpenPlace {
@@ -46,8 +43,6 @@ public record OpenPlace(
         work,
         change.apply(reason),
         marks,
-        cure.map(
-            way ->
-                new WayOut(change.apply(way.text), way.code.map(code -> code.mapLines(change)))));
+        fix.map(suggested -> suggested.mapTexts(change)));
   }
 }

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * @param evidence what a loss or duplicate rests on; the run fills it
  * @param proof how far a break of the transaction protocol is proven
  * @param circumstances the facts that can make it less severe than its rule
- * @param remedy its fix as code, and the cause that it shares with others
+ * @param fixDetails its fix as code, and the cause that it shares with others
  * @param choices how the calls with several targets that lead to it came to theirs
  */
 public record Problem(
@@ -52,7 +52,7 @@ public record Problem(
     Optional<EvidenceClass> evidence,
     Optional<Proof> proof,
     List<Circumstance> circumstances,
-    Remedy remedy,
+    FixDetails fixDetails,
     List<TargetChoice> choices) {
 
   /** Copies the lists. */
@@ -82,7 +82,7 @@ public record Problem(
         Optional.empty(),
         Optional.empty(),
         List.of(),
-        Remedy.NONE,
+        FixDetails.NONE,
         List.of());
   }
 
@@ -176,23 +176,27 @@ public record Problem(
   }
 
   /** Returns this problem with its fix as code. */
-  public Problem withSnippet(Remedy.Snippet code) {
+  public Problem withSnippet(FixDetails.Snippet code) {
     return with(
-        copy -> copy.remedy = new Remedy(Optional.of(code), remedy.cause(), remedy.place()));
+        copy ->
+            copy.fixDetails =
+                new FixDetails(Optional.of(code), fixDetails.cause(), fixDetails.place()));
   }
 
   /**
    * Returns this problem with the cause under which it is printed. Unlike {@link #withCause}, it
    * stays a finding of its own.
    */
-  public Problem printedUnder(Remedy.Cause cause) {
+  public Problem printedUnder(FixDetails.Cause cause) {
     return with(
-        copy -> copy.remedy = new Remedy(remedy.snippet(), Optional.of(cause), remedy.place()));
+        copy ->
+            copy.fixDetails =
+                new FixDetails(fixDetails.snippet(), Optional.of(cause), fixDetails.place()));
   }
 
   /** Returns this problem as a part of the review of a listener. */
   public Problem reviewedAs(OpenPlace place) {
-    return with(copy -> copy.remedy = remedy.at(place));
+    return with(copy -> copy.fixDetails = fixDetails.at(place));
   }
 
   private Problem with(Consumer<MutableCopy> change) {
@@ -214,7 +218,7 @@ public record Problem(
         copy.evidence,
         copy.proof,
         copy.circumstances,
-        copy.remedy,
+        copy.fixDetails,
         copy.choices);
   }
 
@@ -233,7 +237,7 @@ public record Problem(
     Optional<EvidenceClass> evidence = evidence();
     Optional<Proof> proof = proof();
     List<Circumstance> circumstances = circumstances();
-    Remedy remedy = remedy();
+    FixDetails fixDetails = fixDetails();
     List<TargetChoice> choices = choices();
   }
 }

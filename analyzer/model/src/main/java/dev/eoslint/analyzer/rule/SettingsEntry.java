@@ -24,13 +24,13 @@ public final class SettingsEntry {
    * Returns the entry that declares an effect safe to repeat; none if the listener makes the call
    * itself, since declaring the listener would also hide what is added to it later.
    */
-  public static Optional<Remedy.Snippet> snippetOf(Effect effect) {
+  public static Optional<FixDetails.Snippet> snippetOf(Effect effect) {
     return methodOf(effect)
         .map(method -> entry(effect, method, "repeats", Words.afterLastDot(method)));
   }
 
   /** Returns the entry that declares the header of a request to be its idempotency key. */
-  public static Optional<Remedy.Snippet> keySnippetOf(Effect effect) {
+  public static Optional<FixDetails.Snippet> keySnippetOf(Effect effect) {
     return effect.evidence().stream()
         .filter(IdempotencyEvidence::accepted)
         .flatMap(key -> key.header().stream())
@@ -56,8 +56,9 @@ public final class SettingsEntry {
     };
   }
 
-  private static Remedy.Snippet entry(Effect effect, String method, String list, String element) {
-    return new Remedy.Snippet(
+  private static FixDetails.Snippet entry(
+      Effect effect, String method, String list, String element) {
+    return new FixDetails.Snippet(
         "yaml",
         "effects: [{type: %s, kind: %s, %s: [%s]}]"
             .formatted(typeOf(method), kindOf(effect), list, element));

@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /** What a finding costs if it is true, from the least to the most. */
 public enum Severity {
-  /** Advice. */
+  /** SuggestedFix. */
   INFO,
   /** Likely wrong. */
   WARNING,

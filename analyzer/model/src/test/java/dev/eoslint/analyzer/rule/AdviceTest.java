@@ -2,7 +2,7 @@ package dev.eoslint.analyzer.rule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.eoslint.analyzer.model.Cure;
+import dev.eoslint.analyzer.model.CandidateFix;
 import dev.eoslint.analyzer.model.Precondition;
 import dev.eoslint.analyzer.model.Precondition.Answer;
 import dev.eoslint.analyzer.model.Site;
@@ -18,7 +18,7 @@ class AdviceTest {
         advised(cure("a", Answer.FAILS), cure("b", Answer.HOLDS), cure("c", Answer.HOLDS));
 
     assertThat(problem.fix()).isEqualTo("Call b.");
-    assertThat(problem.remedy().snippet()).contains(Remedy.Snippet.java("b();"));
+    assertThat(problem.fixDetails().snippet()).contains(FixDetails.Snippet.java("b();"));
   }
 
   @Test
@@ -26,7 +26,7 @@ class AdviceTest {
     Problem problem = advised(cure("a", Answer.UNKNOWN), cure("b", Answer.HOLDS));
 
     assertThat(problem.fix()).isEqualTo("Call a; this assumes that " + NEEDED.clause() + ".");
-    assertThat(problem.remedy().snippet()).contains(Remedy.Snippet.java("a();"));
+    assertThat(problem.fixDetails().snippet()).contains(FixDetails.Snippet.java("a();"));
   }
 
   @Test
@@ -34,15 +34,15 @@ class AdviceTest {
     Problem problem = advised(cure("a", Answer.FAILS));
 
     assertThat(problem.fix()).isEqualTo("Reach the goal.");
-    assertThat(problem.remedy().snippet()).isEmpty();
+    assertThat(problem.fixDetails().snippet()).isEmpty();
   }
 
-  private static Cure cure(String method, Answer answer) {
-    return Cure.inJava("Call " + method + ".", method + "();", List.of(NEEDED.is(answer)));
+  private static CandidateFix cure(String method, Answer answer) {
+    return CandidateFix.inJava("Call " + method + ".", method + "();", List.of(NEEDED.is(answer)));
   }
 
-  private static Problem advised(Cure... cures) {
-    return Advice.choose(List.of(cures), "Reach the goal.")
+  private static Problem advised(CandidateFix... cures) {
+    return SuggestedFix.choose(List.of(cures), "Reach the goal.")
         .addTo(Problem.at(Site.startOf("Relay.java"), "It is wrong."));
   }
 }

@@ -5,7 +5,7 @@ import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.analyzer.rule.Finding;
-import dev.eoslint.analyzer.rule.Remedy;
+import dev.eoslint.analyzer.rule.FixDetails;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.BuiltInRules;
 import java.io.IOException;
@@ -48,8 +48,8 @@ record Linted(Setup setup, Use use, List<Finding> warnings, List<String> otherRu
 
   List<String> snippets() {
     return warnings.stream()
-        .flatMap(each -> each.remedy().snippet().stream())
-        .map(Remedy.Snippet::text)
+        .flatMap(each -> each.fixDetails().snippet().stream())
+        .map(FixDetails.Snippet::text)
         .distinct()
         .toList();
   }

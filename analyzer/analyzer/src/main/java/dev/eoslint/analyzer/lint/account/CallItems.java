@@ -9,7 +9,7 @@ import dev.eoslint.analyzer.model.PassGrounds;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.UnconfirmedKey;
 import dev.eoslint.analyzer.rule.Finding;
-import dev.eoslint.analyzer.rule.Remedy;
+import dev.eoslint.analyzer.rule.FixDetails;
 import dev.eoslint.analyzer.rule.SettingsEntry;
 import java.util.Comparator;
 import java.util.List;
@@ -213,8 +213,8 @@ record CallItems(MainFindings findings, Objections objections) {
         site, reason, SettingsEntry.stepFor(effect), showing(SettingsEntry.snippetOf(effect)));
   }
 
-  private static Remedy showing(Optional<Remedy.Snippet> entry) {
-    return new Remedy(entry, Optional.empty());
+  private static FixDetails showing(Optional<FixDetails.Snippet> entry) {
+    return new FixDetails(entry, Optional.empty());
   }
 
   /** Returns a sentence on a guard that is seen but not proven, with the place of that guard. */

@@ -3,8 +3,8 @@ package dev.eoslint.analyzer.lint.account;
 import dev.eoslint.analyzer.model.PassGrounds;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.rule.FixDetails;
 import dev.eoslint.analyzer.rule.OpenPlace;
-import dev.eoslint.analyzer.rule.Remedy;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -19,7 +19,7 @@ import java.util.function.UnaryOperator;
  *     should see
  * @param findings those that make it fail, before any is suppressed, folded or accepted
  * @param grounds what an item has passed on; only such an item has them
- * @param remedy the step as code, and what keeps this item and others from being checked
+ * @param fixDetails the step as code, and what keeps this item and others from being checked
  */
 public record CheckedItem(
     MainCheck check,
@@ -30,7 +30,7 @@ public record CheckedItem(
     boolean setAside,
     List<Finding> findings,
     Optional<PassGrounds> grounds,
-    Remedy remedy) {
+    FixDetails fixDetails) {
 
   /** How an item ends. Where environments differ, the first of these holds. */
   public enum Outcome {
@@ -69,12 +69,12 @@ public record CheckedItem(
       String step,
       boolean setAside,
       List<Finding> findings) {
-    this(check, site, outcome, reason, step, setAside, findings, Optional.empty(), Remedy.NONE);
+    this(check, site, outcome, reason, step, setAside, findings, Optional.empty(), FixDetails.NONE);
   }
 
   /** Returns the unread class, file or variable that leaves it undecided, if there is one. */
-  public Optional<Remedy.Cause> cause() {
-    return remedy.cause();
+  public Optional<FixDetails.Cause> cause() {
+    return fixDetails.cause();
   }
 
   /** Returns this item as accepted, with a sentence on why after its own reason. */
@@ -83,17 +83,18 @@ public record CheckedItem(
         check, site, Outcome.ACCEPTED, reason + " " + why, "", setAside, findings);
   }
 
-  CheckedItem reworded(String otherReason, String otherStep, Remedy other) {
+  CheckedItem reworded(String otherReason, String otherStep, FixDetails other) {
     return new CheckedItem(
         check, site, outcome, otherReason, otherStep, setAside, findings, grounds, other);
   }
 
   CheckedItem reviewedAs(OpenPlace place) {
-    return reworded(reason, step, remedy.at(place));
+    return reworded(reason, step, fixDetails.at(place));
   }
 
   CheckedItem withFindings(List<Finding> others) {
-    return new CheckedItem(check, site, outcome, reason, step, setAside, others, grounds, remedy);
+    return new CheckedItem(
+        check, site, outcome, reason, step, setAside, others, grounds, fixDetails);
   }
 
   CheckedItem mapTexts(UnaryOperator<String> change) {
@@ -106,6 +107,6 @@ public record CheckedItem(
         setAside,
         findings,
         grounds,
-        remedy.mapTexts(change));
+        fixDetails.mapTexts(change));
   }
 }

@@ -4,7 +4,7 @@ import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.PassGrounds;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
-import dev.eoslint.analyzer.rule.Remedy;
+import dev.eoslint.analyzer.rule.FixDetails;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,7 +30,7 @@ record Items(MainCheck check) {
         false,
         List.of(),
         Optional.of(grounds),
-        Remedy.NONE);
+        FixDetails.NONE);
   }
 
   CheckedItem notApplicable(Site site, String reason) {
@@ -47,10 +47,10 @@ record Items(MainCheck check) {
   }
 
   CheckedItem notChecked(Site site, String reason, String step) {
-    return notChecked(site, reason, step, Remedy.NONE);
+    return notChecked(site, reason, step, FixDetails.NONE);
   }
 
-  CheckedItem notChecked(Site site, String reason, String step, Remedy remedy) {
+  CheckedItem notChecked(Site site, String reason, String step, FixDetails fixDetails) {
     return new CheckedItem(
         check,
         site,
@@ -60,7 +60,7 @@ record Items(MainCheck check) {
         false,
         List.of(),
         Optional.empty(),
-        remedy);
+        fixDetails);
   }
 
   CheckedItem notChecked(CoverageGap gap) {

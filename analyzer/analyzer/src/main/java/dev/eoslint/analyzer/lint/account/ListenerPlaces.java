@@ -8,11 +8,11 @@ import dev.eoslint.analyzer.model.FailureDomain;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.rule.FixDetails;
 import dev.eoslint.analyzer.rule.ListenerAdviser;
 import dev.eoslint.analyzer.rule.OpenPlace;
-import dev.eoslint.analyzer.rule.OpenPlace.WayOut;
 import dev.eoslint.analyzer.rule.OpenPlace.Work;
-import dev.eoslint.analyzer.rule.Remedy;
+import dev.eoslint.analyzer.rule.SuggestedFix;
 import dev.eoslint.analyzer.source.SourceTree;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -47,10 +47,11 @@ public final class ListenerPlaces {
 
   private final Map<Site, List<Use>> uses;
   private final Map<Site, Work> work;
-  private final Map<Site, WayOut> cures;
+  private final Map<Site, SuggestedFix> fixes;
 
-  private ListenerPlaces(Map<Site, List<Use>> uses, Map<Site, Work> work, Map<Site, WayOut> cures) {
-    this.cures = cures;
+  private ListenerPlaces(
+      Map<Site, List<Use>> uses, Map<Site, Work> work, Map<Site, SuggestedFix> fixes) {
+    this.fixes = fixes;
     this.uses = uses;
     this.work = work;
   }
@@ -94,15 +95,14 @@ public final class ListenerPlaces {
                 .toList());
       }
     }
-    Map<Site, WayOut> cures = new HashMap<>();
+    Map<Site, SuggestedFix> fixes = new HashMap<>();
     for (Flow flow : listeners) {
       adviser.ifPresent(
           rule ->
-              cures.computeIfAbsent(
-                  flow.entry(),
-                  first -> rule.forDatabaseWrites(flow, read.application()).asWayOut()));
+              fixes.computeIfAbsent(
+                  flow.entry(), first -> rule.forDatabaseWrites(flow, read.application())));
     }
-    return new ListenerPlaces(uses, workIn(read), cures);
+    return new ListenerPlaces(uses, workIn(read), fixes);
   }
 
   /** Such a call keeps its own message, since a review of what a retry does would not settle it. */
@@ -200,7 +200,7 @@ public final class ListenerPlaces {
    */
   public Map<CheckedItem, CheckedItem> underListeners(
       Map<CheckedItem, List<Use>> open, List<SharedCause> causes) {
-    Set<Remedy.Cause> shared =
+    Set<FixDetails.Cause> shared =
         causes.stream()
             .map(SharedCause::heading)
             .filter(cause -> isOfMany(cause, open))
@@ -216,7 +216,7 @@ public final class ListenerPlaces {
   }
 
   /** Returns whether the places of a cause would be printed under many different listeners. */
-  private static boolean isOfMany(Remedy.Cause cause, Map<CheckedItem, List<Use>> open) {
+  private static boolean isOfMany(FixDetails.Cause cause, Map<CheckedItem, List<Use>> open) {
     return open.entrySet().stream()
             .filter(each -> each.getKey().cause().equals(Optional.of(cause)))
             .flatMap(each -> each.getValue().stream().limit(1))
@@ -235,8 +235,8 @@ public final class ListenerPlaces {
         Sentences.of(item.reason()).get(0),
         own.stream().map(Use::mark).toList(),
         kind == Work.DATABASE_WRITE
-                || item.remedy().snippet().flatMap(Remedy.Snippet::inbox).isPresent()
-            ? Optional.ofNullable(cures.get(own.get(0).listener()))
+                || item.fixDetails().snippet().flatMap(FixDetails.Snippet::inbox).isPresent()
+            ? Optional.ofNullable(fixes.get(own.get(0).listener()))
             : Optional.empty());
   }
 }

@@ -157,7 +157,7 @@ final class MainFindings {
         info.circumstances().contains(Circumstance.GUESSED_TARGET)
             ? explanationOf(info)
             : info.message();
-    return items.notChecked(info.site(), reason, info.fix(), info.remedy());
+    return items.notChecked(info.site(), reason, info.fix(), info.fixDetails());
   }
 
   static String explanationOf(Finding info) {

@@ -4,7 +4,7 @@ import dev.eoslint.analyzer.analysis.ReadApplication;
 import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.UnreadInput;
-import dev.eoslint.analyzer.rule.Remedy;
+import dev.eoslint.analyzer.rule.FixDetails;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -48,10 +48,10 @@ public record SharedCause(List<UnreadInput> uses) {
   }
 
   /** Returns the sentence that names it, at its first origin. */
-  public Remedy.Cause heading() {
+  public FixDetails.Cause heading() {
     UnreadInput first = uses.get(0);
     String name = first.name();
-    return new Remedy.Cause(
+    return new FixDetails.Cause(
         first.origin(),
         switch (first.kind()) {
           case CONSUMER_SETUP, PRODUCER_SETUP ->
@@ -83,7 +83,9 @@ public record SharedCause(List<UnreadInput> uses) {
     UnreadInput first = uses.get(0);
     if (!createsClients(first)) {
       return item.reworded(
-          item.reason(), item.step(), new Remedy(item.remedy().snippet(), Optional.of(heading())));
+          item.reason(),
+          item.step(),
+          new FixDetails(item.fixDetails().snippet(), Optional.of(heading())));
     }
     String name = Words.afterLastDot(first.name());
     boolean ofListener =
@@ -101,7 +103,7 @@ public record SharedCause(List<UnreadInput> uses) {
             ? "Pass the jar of '%s' with --classpath, or use the Maven or Gradle plugin."
                 .formatted(name)
             : "Include the sources of '%s', or put its jar on the class path.".formatted(name),
-        new Remedy(Optional.empty(), Optional.of(heading())));
+        new FixDetails(Optional.empty(), Optional.of(heading())));
   }
 
   private static boolean createsClients(UnreadInput input) {

@@ -1,7 +1,7 @@
 package dev.eoslint.analyzer.lint.account;
 
 import dev.eoslint.analyzer.model.Site;
-import dev.eoslint.analyzer.rule.Remedy;
+import dev.eoslint.analyzer.rule.FixDetails;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -47,15 +47,15 @@ public record UncheckedPlace(List<CheckedItem> items) {
   }
 
   /** Returns the first snippet, the cause if all items share it, and its part in a review. */
-  public Remedy remedy() {
-    return new Remedy(
-        items.stream().flatMap(item -> item.remedy().snippet().stream()).findFirst(),
+  public FixDetails fixDetails() {
+    return new FixDetails(
+        items.stream().flatMap(item -> item.fixDetails().snippet().stream()).findFirst(),
         items
             .get(0)
             .cause()
             .filter(
                 cause -> items.stream().allMatch(item -> item.cause().equals(Optional.of(cause)))),
-        items.get(0).remedy().place());
+        items.get(0).fixDetails().place());
   }
 
   private String joined(Function<CheckedItem, String> text) {

@@ -35,7 +35,7 @@ public record PipelineVerdict(
     List<OutputVerdict> outputs,
     List<EffectVerdict> effects,
     Verdict verdict,
-    List<Advice> advice,
+    List<CostAdvice> advice,
     List<Promise> promises,
     List<Site> extent,
     Optional<String> peer,
@@ -63,7 +63,7 @@ public record PipelineVerdict(
       List<OutputVerdict> outputs,
       List<EffectVerdict> effects,
       Verdict verdict,
-      List<Advice> advice,
+      List<CostAdvice> advice,
       List<Promise> promises,
       List<Site> extent) {
     this(

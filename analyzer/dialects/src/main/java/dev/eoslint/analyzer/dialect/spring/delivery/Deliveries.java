@@ -101,9 +101,8 @@ public final class Deliveries {
   public FlowFact startExecution(ListenerContainer container, Execution at) {
     Optional<AckMode> mode = settings.ackMode(container, at);
     ErrorHandlers.Found handlers = errorHandlers.find(container, at);
-    RecoveryAdvice advice =
-        new RecoveryAdvice(
-            failures.version(), container, handlers, templates.of(container, at), at);
+    RecoveryFixes advice =
+        new RecoveryFixes(failures.version(), container, handlers, templates.of(container, at), at);
     Delivery delivery =
         new Delivery(
             container.annotation().site(),

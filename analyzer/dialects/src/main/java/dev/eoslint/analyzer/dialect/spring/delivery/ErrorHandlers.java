@@ -105,7 +105,7 @@ record ErrorHandlers(SpringBeans beans, BeanFactory beanFactory, CommitSettings 
   boolean leavesRollbacksToDefault(Found handlers, ListenerContainer container, Execution at) {
     return handlers
             .described()
-            .map(RecoveryAdvice::keepsRecord)
+            .map(RecoveryFixes::keepsRecord)
             .orElse(handlers.unbounded().isPresent())
         && afterRollback(container, at).isEmpty();
   }

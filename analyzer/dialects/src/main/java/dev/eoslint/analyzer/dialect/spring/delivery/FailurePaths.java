@@ -96,7 +96,7 @@ record FailurePaths(Optional<KafkaVersion> version) {
       Handling handling,
       ListenerContainer container,
       Optional<Site> factory,
-      RecoveryAdvice advice) {
+      RecoveryFixes advice) {
     boolean skips =
         isBefore(2, 5) || (factory.isPresent() && !(container.batches() && isBefore(2, 8)));
     if (skips && container.plainInSources()) {

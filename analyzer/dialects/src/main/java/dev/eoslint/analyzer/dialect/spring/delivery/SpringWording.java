@@ -13,7 +13,7 @@ public final class SpringWording {
           "Process the record on the listener thread, and raise the container's concurrency for"
               + " throughput.");
 
-  /** For {@code @KafkaListener} methods; {@link RecoveryAdvice} adds the words on failures. */
+  /** For {@code @KafkaListener} methods; {@link RecoveryFixes} adds the words on failures. */
   static final Wording LISTENER =
       Wording.NEUTRAL
           .withFix(Mistake.ACKNOWLEDGED_FAILURE, ACKNOWLEDGE_LAST)
@@ -93,7 +93,7 @@ public final class SpringWording {
   private SpringWording() {}
 
   /** Returns the words for a container without an error handler. */
-  static Explanation defaultHandler(boolean retries, RecoveryAdvice advice) {
+  static Explanation defaultHandler(boolean retries, RecoveryFixes advice) {
     return advice
         .addHandler()
         .withMessage(

@@ -8,7 +8,7 @@ import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.FlowFact;
 import dev.eoslint.analyzer.facts.Trace;
-import dev.eoslint.analyzer.model.Cure;
+import dev.eoslint.analyzer.model.CandidateFix;
 import dev.eoslint.analyzer.model.DeliveryHazard.ContainerDefault;
 import dev.eoslint.analyzer.model.DeliveryHazard.ContainerDefault.Behavior;
 import dev.eoslint.analyzer.model.Explanation;
@@ -46,7 +46,7 @@ final class TransactionalDefaults {
       ListenerContainer container,
       FlowFact flow,
       Trace trace,
-      RecoveryAdvice advice) {}
+      RecoveryFixes advice) {}
 
   private final FactCollector facts;
   private final SpringBeans beans;
@@ -76,7 +76,7 @@ final class TransactionalDefaults {
       ErrorHandlers.Found handlers,
       Optional<Behavior> drop,
       FlowFact flow,
-      RecoveryAdvice advice,
+      RecoveryFixes advice,
       Execution at) {
     var stops = at.attribute(container.factory(), ErrorHandlerSemantics.STOPS_WHEN_FENCED);
     anyFactorySetsStop |= stops.isPresent();
@@ -166,7 +166,7 @@ final class TransactionalDefaults {
     return Explanation.ofFix("In your ContainerCustomizer, call " + STOP + RESTART)
         .offering(
             List.of(
-                Cure.inJava(
+                CandidateFix.inJava(
                     "Declare a bean of type "
                         + ContainerCustomizers.TYPE
                         + " that sets stopContainerWhenFenced"
@@ -191,7 +191,7 @@ final class TransactionalDefaults {
   }
 
   private Explanation explanation(Found each) {
-    RecoveryAdvice advice = each.advice();
+    RecoveryFixes advice = each.advice();
     return switch (each.behavior()) {
       case DROPS_AFTER_RETRIES ->
           advice

@@ -3,7 +3,7 @@ package dev.eoslint.analyzer.dialect.spring.factory;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Statement;
-import dev.eoslint.analyzer.model.Cure;
+import dev.eoslint.analyzer.model.CandidateFix;
 import dev.eoslint.analyzer.model.FreeNames;
 import dev.eoslint.analyzer.model.Precondition;
 import dev.eoslint.analyzer.model.Site;
@@ -25,13 +25,13 @@ record SendCode(Expression.Call call, MethodSymbol method) {
         .map(call -> new SendCode(call, method));
   }
 
-  /** Returns the cure that gives the send a transaction of its own. */
-  Cure inOwnTransaction(String text) {
-    return Cure.inJava(text, wrapped(), List.of());
+  /** Returns the fix that gives the send a transaction of its own. */
+  CandidateFix inOwnTransaction(String text) {
+    return CandidateFix.inJava(text, wrapped(), List.of());
   }
 
-  /** Returns the cure that joins the caller's transaction, and begins one if there is none. */
-  Cure inAnyTransaction(String text) {
+  /** Returns the fix that joins the caller's transaction, and begins one if there is none. */
+  CandidateFix inAnyTransaction(String text) {
     String form =
         isStatement()
             ? """
@@ -44,7 +44,7 @@ record SendCode(Expression.Call call, MethodSymbol method) {
               (%s.inTransaction()
                   ? %s.%s
                   : %s)""";
-    return Cure.inJava(
+    return CandidateFix.inJava(
         text,
         form.formatted(template(), template(), send(), wrapped()),
         List.of(Precondition.SEND_CAN_BE_CONDITIONAL.holdsIf(!isBodyOfLambda())));

@@ -1,33 +1,33 @@
 package dev.eoslint.rules.effect;
 
 import dev.eoslint.analyzer.knowledge.names.Words;
-import dev.eoslint.analyzer.model.Cure;
+import dev.eoslint.analyzer.model.CandidateFix;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.FixContext;
 import dev.eoslint.analyzer.model.Precondition;
 import dev.eoslint.analyzer.model.Precondition.Need;
-import dev.eoslint.analyzer.rule.Advice;
 import dev.eoslint.analyzer.rule.SettingsEntry;
+import dev.eoslint.analyzer.rule.SuggestedFix;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /**
- * Advises how a document or key-value store can recognize a retry without a transaction.
+ * Suggests how a document or key-value store can recognize a retry without a transaction.
  *
  * <p>Source: {@code verification/store-proofs} runs the code on MongoDB.
  */
-record NoSqlAdvice(EventKey key, Effect write) {
+record NoSqlFixes(EventKey key, Effect write) {
   static final String OF_GUARDED_UPSERT =
       " Keep the condition out of an upsert: create the document with setOnInsert first.";
 
   /**
-   * Returns the advice for a new object. The id of one that expires may be a secret, such as a
+   * Returns the fix for a new object. The id of one that expires may be a secret, such as a
    * one-time code, and must stay random.
    */
-  Advice forDocument() {
+  SuggestedFix forDocument() {
     if (call().filter(FixContext.Call::expires).isPresent()) {
-      return Advice.of(
+      return SuggestedFix.of(
               "The second entry expires by itself, so declare the call under 'effects' in .eoslint.yml if it does no harm until then.")
           .showing(SettingsEntry.snippetOf(write));
     }
@@ -39,7 +39,7 @@ record NoSqlAdvice(EventKey key, Effect write) {
     if (repository.isEmpty()
         || write.declarableType().isEmpty()
         || !Set.of("save", "insert").contains(method)) {
-      return Advice.of(goal);
+      return SuggestedFix.of(goal);
     }
     String code =
         """
@@ -56,11 +56,11 @@ record NoSqlAdvice(EventKey key, Effect write) {
                 variable());
     Need byString =
         Precondition.REPOSITORY_FINDS_BY_STRING.is(call().orElseThrow().findsByString());
-    return Advice.choose(
-        List.of(Cure.inJava(text, key.withRecord(write, code), List.of(byString))), goal);
+    return SuggestedFix.choose(
+        List.of(CandidateFix.inJava(text, key.withRecord(write, code), List.of(byString))), goal);
   }
 
-  Advice forUpdate() {
+  SuggestedFix forUpdate() {
     String text =
         "Store the %s id in the same write, as the document id or with a condition that it is not there yet."
             .formatted(key.subject());
@@ -77,10 +77,10 @@ record NoSqlAdvice(EventKey key, Effect write) {
                   key.at(write),
                   call().flatMap(FixContext.Call::argument).orElse("<query>"),
                   variable());
-      return Advice.choose(
-          List.of(Cure.inJava(text, key.withRecord(write, code), List.of())), text);
+      return SuggestedFix.choose(
+          List.of(CandidateFix.inJava(text, key.withRecord(write, code), List.of())), text);
     }
-    return Advice.of(
+    return SuggestedFix.of(
         text
             + (call.contains("Mongo") && !call.contains("insert")
                 ? OF_GUARDED_UPSERT
@@ -88,11 +88,11 @@ record NoSqlAdvice(EventKey key, Effect write) {
   }
 
   /**
-   * Returns the advice for a counter or a list, which has no code: the arguments of a script go
+   * Returns the fix for a counter or a list, which has no code: the arguments of a script go
    * through the template's serializer, and its keys must share a slot of a cluster.
    */
-  Advice forEntry() {
-    return Advice.of(
+  SuggestedFix forEntry() {
+    return SuggestedFix.of(
         "Check the %s id, store it and make the change in one atomic operation, such as a Redis Lua script with string arguments. %s"
             .formatted(key.subject(), key.choice(write)));
   }

@@ -13,24 +13,24 @@ import java.util.Optional;
  * @param needs all its preconditions; empty only if it works in any surroundings
  * @param inbox the class that the code calls, if it is an inbox
  */
-public record Cure(
+public record CandidateFix(
     String text, Optional<String> java, List<Need> needs, Optional<InboxClass> inbox) {
   /** Copies the list. */
-  public Cure {
+  public CandidateFix {
     needs = List.copyOf(needs);
   }
 
-  public static Cure inWords(String text, List<Need> needs) {
-    return new Cure(text, Optional.empty(), needs, Optional.empty());
+  public static CandidateFix inWords(String text, List<Need> needs) {
+    return new CandidateFix(text, Optional.empty(), needs, Optional.empty());
   }
 
-  public static Cure inJava(String text, String java, List<Need> needs) {
-    return new Cure(text, Optional.of(java), needs, Optional.empty());
+  public static CandidateFix inJava(String text, String java, List<Need> needs) {
+    return new CandidateFix(text, Optional.of(java), needs, Optional.empty());
   }
 
-  /** Returns this cure for code that calls an inbox. */
-  public Cure calling(InboxClass type) {
-    return new Cure(text, java, needs, Optional.of(type));
+  /** Returns this fix for code that calls an inbox. */
+  public CandidateFix calling(InboxClass type) {
+    return new CandidateFix(text, java, needs, Optional.of(type));
   }
 
   /** Returns the preconditions that have this answer. */

@@ -8,4 +8,4 @@ import dev.eoslint.analyzer.model.Site;
  * @param name kebab-case: {@code transaction-per-record}
  * @param text full sentences: what is costly, and what to do instead
  */
-public record Advice(String name, Site site, String text) {}
+public record CostAdvice(String name, Site site, String text) {}

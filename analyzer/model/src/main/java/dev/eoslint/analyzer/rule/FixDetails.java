@@ -15,17 +15,18 @@ import java.util.stream.Collectors;
  *     people print as one message
  * @param place its part in the review of a listener, which takes the place of the cause there
  */
-public record Remedy(Optional<Snippet> snippet, Optional<Cause> cause, Optional<OpenPlace> place) {
-  public static final Remedy NONE = new Remedy(Optional.empty(), Optional.empty());
+public record FixDetails(
+    Optional<Snippet> snippet, Optional<Cause> cause, Optional<OpenPlace> place) {
+  public static final FixDetails NONE = new FixDetails(Optional.empty(), Optional.empty());
 
-  /** Creates a remedy that is no part of a listener's review. */
-  public Remedy(Optional<Snippet> snippet, Optional<Cause> cause) {
+  /** Creates details that are no part of a listener's review. */
+  public FixDetails(Optional<Snippet> snippet, Optional<Cause> cause) {
     this(snippet, cause, Optional.empty());
   }
 
-  /** Returns this remedy as a part of a listener's review. */
-  public Remedy at(OpenPlace open) {
-    return new Remedy(snippet, cause, Optional.of(open));
+  /** Returns these details as a part of a listener's review. */
+  public FixDetails at(OpenPlace open) {
+    return new FixDetails(snippet, cause, Optional.of(open));
   }
 
   /**
@@ -60,13 +61,17 @@ public record Remedy(Optional<Snippet> snippet, Optional<Cause> cause, Optional<
    * @param site where to change it
    * @param message a sentence that names it, and heads the places of those findings
    */
-  public record Cause(Site site, String message) {}
+  public record Cause(Site site, String message) {
+    Cause mapText(UnaryOperator<String> change) {
+      return new Cause(site, change.apply(message));
+    }
+  }
 
-  /** Returns this remedy with each line of its texts changed, as for masking secrets. */
-  public Remedy mapTexts(UnaryOperator<String> change) {
-    return new Remedy(
+  /** Returns these details with each line of their texts changed, as for masking secrets. */
+  public FixDetails mapTexts(UnaryOperator<String> change) {
+    return new FixDetails(
         snippet.map(code -> code.mapLines(change)),
-        cause.map(shared -> new Cause(shared.site, change.apply(shared.message))),
+        cause.map(shared -> shared.mapText(change)),
         place.map(open -> open.mapTexts(change)));
   }
 }

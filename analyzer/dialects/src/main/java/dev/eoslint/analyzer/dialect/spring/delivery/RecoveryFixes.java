@@ -8,7 +8,7 @@ import dev.eoslint.analyzer.facts.Delivery;
 import dev.eoslint.analyzer.facts.Wording;
 import dev.eoslint.analyzer.facts.Wording.Mistake;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
-import dev.eoslint.analyzer.model.Cure;
+import dev.eoslint.analyzer.model.CandidateFix;
 import dev.eoslint.analyzer.model.Explanation;
 import dev.eoslint.analyzer.model.FailureHandler;
 import dev.eoslint.analyzer.model.Precondition;
@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Says how one listener container can keep its failed records. */
-final class RecoveryAdvice {
+final class RecoveryFixes {
   private static final KafkaVersion DEFAULT_ERROR_HANDLER = new KafkaVersion(2, 8, 0);
   private static final String COMMITS = ", so the container's transaction commits.";
 
@@ -45,7 +45,7 @@ final class RecoveryAdvice {
    *
    * @param version the release of Spring Kafka; an unknown one is taken to be recent
    */
-  RecoveryAdvice(
+  RecoveryFixes(
       Optional<KafkaVersion> version,
       ListenerContainer container,
       ErrorHandlers.Found handlers,
@@ -111,7 +111,7 @@ final class RecoveryAdvice {
                 .filter(template -> !template.ofManager())
                 .map(
                     template ->
-                        Cure.inJava(
+                        CandidateFix.inJava(
                             fix,
                             new RecoveryCode(version, template, /* asBean= */ false, taken)
                                 .recoverer(own),
@@ -160,7 +160,7 @@ final class RecoveryAdvice {
   }
 
   /**
-   * Returns the cures that end {@code action} with the handler that fits this container.
+   * Returns the candidates that end {@code action} with the handler that fits this container.
    *
    * @param forBatch what to do instead if a transaction holds a whole batch
    */
@@ -179,10 +179,10 @@ final class RecoveryAdvice {
                 + " Keep your recoverer and back-off, and send any failure event from the recoverer.";
     if (container.transactional()) {
       Need single = Precondition.SINGLE_RECORDS.is(container.takesSingleRecords());
-      List<Cure> cures = new ArrayList<>();
+      List<CandidateFix> candidates = new ArrayList<>();
       for (Template template : templates) {
-        cures.add(
-            Cure.inJava(
+        candidates.add(
+            CandidateFix.inJava(
                 text,
                 codeWith(template).processor(recoverer),
                 isNew
@@ -190,8 +190,8 @@ final class RecoveryAdvice {
                     : List.of(single, template.connects())));
       }
       String template = " Give it a transactional template that can serialize the input.";
-      cures.add(Cure.inWords(isNew ? fix + template : text, List.of(single)));
-      return Explanation.ofFix(forBatch + RETRY_BATCH).offering(cures);
+      candidates.add(CandidateFix.inWords(isNew ? fix + template : text, List.of(single)));
+      return Explanation.ofFix(forBatch + RETRY_BATCH).offering(candidates);
     } else if (!isNew) {
       return Explanation.ofFix(text);
     }
@@ -200,7 +200,7 @@ final class RecoveryAdvice {
             templates.stream()
                 .map(
                     template ->
-                        Cure.inJava(
+                        CandidateFix.inJava(
                             fix,
                             codeWith(template).errorHandler(container.batches()),
                             List.of(template.connects(), template.serializes())))

@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Words the loss of a record where the {@link RetryContext} makes the usual advice wrong. */
-public record RetryAdvice(List<RetryContext> contexts) {
-  public static RetryAdvice of(KafkaApplication application) {
-    return new RetryAdvice(application.flows().stream().map(flow -> flow.retries()).toList());
+/** Words the loss of a record where the {@link RetryContext} makes the usual fix wrong. */
+public record RetryFixes(List<RetryContext> contexts) {
+  public static RetryFixes of(KafkaApplication application) {
+    return new RetryFixes(application.flows().stream().map(flow -> flow.retries()).toList());
   }
 
   /** Returns the framework's words for a swallowed failure, with the fix of {@link #inLoop}. */

@@ -6,20 +6,20 @@ import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Site;
-import dev.eoslint.analyzer.rule.Advice;
+import dev.eoslint.analyzer.rule.SuggestedFix;
 import dev.eoslint.rules.setting.AutoCommit;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Fits the advice for a proven harm to the framework and the settings of its place. */
-final class HarmAdvice {
+/** Fits the fix for a proven harm to the framework and the settings of its place. */
+final class HarmFixes {
 
   private final KafkaApplication application;
   private final Map<Site, Flow> flowByWork = new HashMap<>();
   private final Map<Site, Framework> senderBySite = new HashMap<>();
 
-  HarmAdvice(KafkaApplication application) {
+  HarmFixes(KafkaApplication application) {
     this.application = application;
     for (Flow flow : application.flows()) {
       flow.effects().forEach(side -> flowByWork.putIfAbsent(side.effect().site(), flow));
@@ -30,10 +30,10 @@ final class HarmAdvice {
     }
   }
 
-  /** Returns the advice for a harm, unless the usual one fits. */
-  Optional<Advice> of(ProvenHarm harm) {
+  /** Returns the fix for a harm, unless the usual one fits. */
+  Optional<SuggestedFix> of(ProvenHarm harm) {
     Optional<Flow> flow = Optional.ofNullable(flowByWork.get(harm.work()));
-    Optional<String> advice =
+    Optional<String> fix =
         switch (harm.kind()) {
           case UNCONFIRMED_SEND, UNOBSERVED_SEND -> ofSend(harm);
           case HAND_OFF, OUT_OF_ORDER ->
@@ -53,12 +53,12 @@ final class HarmAdvice {
               flow.filter(it -> it.origin().kind() == Flow.Kind.TOPOLOGY)
                   .map(any -> "Finish the work before the processor returns.");
           case BUFFERED -> flow.flatMap(this::ofBuffer);
-          case SEND_SKIPPED -> topologyAt(harm.site()).map(HarmAdvice::ofSkippedOutput);
+          case SEND_SKIPPED -> topologyAt(harm.site()).map(HarmFixes::ofSkippedOutput);
           case MARKED_EARLY -> ofMark(harm);
-          case SWALLOWED, SWALLOWED_IN_TRANSACTION -> RetryAdvice.of(application).inLoop(harm);
+          case SWALLOWED, SWALLOWED_IN_TRANSACTION -> RetryFixes.of(application).inLoop(harm);
           default -> Optional.empty();
         };
-    return advice.map(Advice::of);
+    return fix.map(SuggestedFix::of);
   }
 
   /** A mark that is no effect of any pipeline is in memory, or in a state store. */
@@ -94,7 +94,7 @@ final class HarmAdvice {
       return Optional.of(
           "Let the failure of the send propagate. If the caller may give up before Kafka is back, insert the record into an outbox table instead.");
     }
-    return Optional.ofNullable(senderBySite.get(harm.work())).flatMap(HarmAdvice::howToWait);
+    return Optional.ofNullable(senderBySite.get(harm.work())).flatMap(HarmFixes::howToWait);
   }
 
   private static Optional<String> howToWait(Framework sender) {

@@ -1,25 +1,25 @@
 package dev.eoslint.rules.effect;
 
-import dev.eoslint.analyzer.model.Cure;
+import dev.eoslint.analyzer.model.CandidateFix;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.FixContext;
-import dev.eoslint.analyzer.rule.Advice;
+import dev.eoslint.analyzer.rule.SuggestedFix;
 import java.util.List;
 import java.util.Optional;
 
-/** Advises an idempotency key for a request, in the spelling of its client. */
-record RequestAdvice(EventKey key, Effect request) {
+/** Suggests an idempotency key for a request, in the spelling of its client. */
+record RequestFixes(EventKey key, Effect request) {
   private static final String HEADER =
       "Send an 'Idempotency-Key' header, and make sure that the server skips a known key.";
 
-  Advice forHttp() {
+  SuggestedFix forHttp() {
     if (request.basis() == Effect.Basis.IGNORED_KEY) {
-      return Advice.of(
+      return SuggestedFix.of(
           "Have the endpoint read the header and store the key in the same transaction as its change. For a known key, it must skip the change and give the same answer.");
     }
-    return Advice.choose(
+    return SuggestedFix.choose(
             header()
-                .map(code -> Cure.inJava(HEADER, key.withRecord(request, code), List.of()))
+                .map(code -> CandidateFix.inJava(HEADER, key.withRecord(request, code), List.of()))
                 .stream()
                 .toList(),
             HEADER + " " + key.choice(request))

@@ -3,7 +3,7 @@ package dev.eoslint.rules.delivery;
 import static dev.eoslint.analyzer.model.TransactionManagers.DEFAULT_NAME;
 import static dev.eoslint.analyzer.model.TransactionManagers.KAFKA_NAME;
 
-import dev.eoslint.analyzer.model.Cure;
+import dev.eoslint.analyzer.model.CandidateFix;
 import dev.eoslint.analyzer.model.ManagerLookup;
 import dev.eoslint.analyzer.model.ManagerLookup.Result;
 import dev.eoslint.analyzer.model.Precondition;
@@ -11,12 +11,12 @@ import dev.eoslint.analyzer.model.TransactionManagers;
 import dev.eoslint.analyzer.model.TransactionManagers.Bean;
 import dev.eoslint.analyzer.model.TransactionManagers.Kind;
 import dev.eoslint.analyzer.model.TransactionManagers.Store;
-import dev.eoslint.analyzer.rule.Advice;
+import dev.eoslint.analyzer.rule.SuggestedFix;
 import java.util.List;
 import java.util.stream.Collectors;
 
 /** Says how to give a lookup its transaction manager. The store proofs paste and start the code. */
-final class ManagerAdvice {
+final class ManagerFixes {
   private static final String JPA_MANAGER =
       """
       @Bean @Primary
@@ -30,20 +30,21 @@ final class ManagerAdvice {
         return new DataSourceTransactionManager(dataSource);
       }""";
 
-  private ManagerAdvice() {}
+  private ManagerFixes() {}
 
-  static Advice of(ManagerLookup lookup) {
+  static SuggestedFix of(ManagerLookup lookup) {
     TransactionManagers managers = lookup.managers();
     List<Bean> databases = managers.ofStore();
     String name = lookup.name().orElse(DEFAULT_NAME);
     if (name.equals(KAFKA_NAME) && managers.of(Kind.KAFKA).isEmpty()) {
-      return Advice.of(
+      return SuggestedFix.of(
           "Set spring.kafka.producer.transaction-id-prefix, so that Spring Boot creates it. Then"
               + " declare the database's manager as a @Primary bean named transactionManager.");
     } else if (name.equals(KAFKA_NAME)) {
-      return Advice.of("Name Kafka's manager: %s.".formatted(names(managers.of(Kind.KAFKA), "or")));
+      return SuggestedFix.of(
+          "Name Kafka's manager: %s.".formatted(names(managers.of(Kind.KAFKA), "or")));
     } else if (!name.equals(DEFAULT_NAME)) {
-      return Advice.of(
+      return SuggestedFix.of(
           "Declare a manager of that name, or name one that exists: %s."
               .formatted(names(managers.beans(), "or")));
     } else if (managers.declareNoneForStore()) {
@@ -51,15 +52,15 @@ final class ManagerAdvice {
     } else if (lookup.result() == Result.AMBIGUOUS) {
       return choose(managers);
     } else if (lookup.result() == Result.KAFKA) {
-      return Advice.of(
+      return SuggestedFix.of(
           "Rename this bean to kafkaTransactionManager, and give the database's manager the name"
               + " transactionManager.");
     } else if (databases.size() == 1) {
-      return Advice.of(
+      return SuggestedFix.of(
           "Give the bean both names: @Bean({\"%s\", \"transactionManager\"})."
               .formatted(nameOf(databases.get(0))));
     }
-    return Advice.of(
+    return SuggestedFix.of(
         databases.isEmpty()
             ? "Declare the database's manager as a @Primary bean named transactionManager. If only Kafka's is wanted, name %s."
                 .formatted(names(managers.beans(), "or"))
@@ -67,7 +68,7 @@ final class ManagerAdvice {
                 .formatted(names(databases, "or")));
   }
 
-  private static Advice declare(TransactionManagers managers) {
+  private static SuggestedFix declare(TransactionManagers managers) {
     boolean jpa = managers.store() == Store.JPA;
     boolean nameTaken = managers.named(DEFAULT_NAME).flatMap(Bean::declaration).isPresent();
     boolean primaryTaken = managers.beans().stream().anyMatch(Bean::primary);
@@ -88,23 +89,23 @@ final class ManagerAdvice {
     } else if (primaryTaken) {
       first = "Remove @Primary from %s. ".formatted(names(managers.candidates(), "and"));
     }
-    Cure bean =
-        Cure.inJava(
+    CandidateFix bean =
+        CandidateFix.inJava(
             declare,
             jpa ? JPA_MANAGER : JDBC_MANAGER,
             List.of(
                 Precondition.MANAGER_NAME_FREE.holdsIf(!nameTaken),
                 Precondition.NO_PRIMARY_MANAGER.holdsIf(!primaryTaken),
                 Precondition.ONE_DATABASE_TO_MANAGE.holdsIf(!managers.severalDatabases())));
-    return Advice.choose(List.of(bean), first + declare);
+    return SuggestedFix.choose(List.of(bean), first + declare);
   }
 
-  private static Advice choose(TransactionManagers managers) {
+  private static SuggestedFix choose(TransactionManagers managers) {
     if (managers.candidates().get(0).primary()) {
-      return Advice.of(
+      return SuggestedFix.of(
           "Keep @Primary on only one of %s.".formatted(names(managers.candidates(), "and")));
     }
-    return Advice.of(
+    return SuggestedFix.of(
         managers.of(Kind.DATABASE).size() == 1
             ? "Add @Primary to the bean of the database's transaction manager, %s."
                 .formatted(names(managers.of(Kind.DATABASE), "and"))

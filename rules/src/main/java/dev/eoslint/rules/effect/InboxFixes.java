@@ -12,8 +12,8 @@ import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Precondition;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Suspect;
-import dev.eoslint.analyzer.rule.Advice;
 import dev.eoslint.analyzer.rule.SettingsEntry;
+import dev.eoslint.analyzer.rule.SuggestedFix;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,24 +21,24 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Advises one duplicate check for all that a listener writes to its relational database. */
-record InboxAdvice(EventKey key, KafkaApplication application) {
+/** Suggests one duplicate check for all that a listener writes to its relational database. */
+record InboxFixes(EventKey key, KafkaApplication application) {
 
   /**
-   * Returns the advice for a write. If a retry would also publish another outcome, the same change
+   * Returns the fix for a write. If a retry would also publish another outcome, the same change
    * settles that.
    */
-  Advice forWrite(Effect write) {
+  SuggestedFix forWrite(Effect write) {
     if (write.hasDuplicateCheck() && commitsAroundCall()) {
-      return Advice.of(
+      return SuggestedFix.of(
               "Make this write in the transaction that stores the record as processed. If a repeat is safe, as for a count of attempts, declare that in .eoslint.yml.")
           .showing(SettingsEntry.snippetOf(write));
     }
     return forListener().under(key.cause("has no duplicate check that covers its database writes"));
   }
 
-  /** Returns the advice for all database work of the listener, which each of its findings gets. */
-  Advice forListener() {
+  /** Returns the fix for all database work of the listener, which each of its findings gets. */
+  SuggestedFix forListener() {
     return orElse(goal(needsOutcome()));
   }
 
@@ -46,21 +46,21 @@ record InboxAdvice(EventKey key, KafkaApplication application) {
    * Returns the call of the inbox class. Where that would change the work or miss a write, it
    * returns what to achieve and to take care of, and otherwise {@code goal} if there is no call.
    */
-  Advice orElse(String goal) {
+  SuggestedFix orElse(String goal) {
     boolean outcome = needsOutcome();
-    return Advice.choose(
+    return SuggestedFix.choose(
         inbox().stream()
             .flatMap(
                 call ->
                     call.id().stream()
                         .map(id -> new InboxCode(call, id, key, outcome))
-                        .map(code -> code.cure(remarks(call))))
+                        .map(code -> code.fix(remarks(call))))
             .toList(),
         inbox().flatMap(InboxCall::obstacle).map(it -> goalDespite(it, outcome)).orElse(goal));
   }
 
-  /** Returns the advice for a call that no receiver deduplicates, such as a mail. */
-  Advice forCallWithoutKey(Effect call) {
+  /** Returns the fix for a call that no receiver deduplicates, such as a mail. */
+  SuggestedFix forCallWithoutKey(Effect call) {
     String text =
         "Make this the last call, store the %s id after it and skip known ids, so that only a crash in between repeats it."
             .formatted(key.subject());
@@ -74,7 +74,8 @@ record InboxAdvice(EventKey key, KafkaApplication application) {
         dropsFailedRecords()
             ? "Add a back-off and a dead-letter topic, or a long outage drops the record."
             : key.choice(call);
-    return Advice.of(text + " " + (swallowed ? "Rethrow its failure, or the call is lost." : next))
+    return SuggestedFix.of(
+            text + " " + (swallowed ? "Rethrow its failure, or the call is lost." : next))
         .under(key.cause("repeats %s in a retry".formatted(call.kind().phrase())));
   }
 
@@ -186,7 +187,7 @@ record InboxAdvice(EventKey key, KafkaApplication application) {
   /** Names the other listeners that make one of the writes, which has one finding for them all. */
   private Optional<String> otherListeners() {
     Set<Site> writes =
-        key.flow().stream().flatMap(InboxAdvice::unguardedWritesOf).collect(Collectors.toSet());
+        key.flow().stream().flatMap(InboxFixes::unguardedWritesOf).collect(Collectors.toSet());
     return application.flows().stream()
         .filter(
             flow ->
