@@ -35,6 +35,11 @@
     </dependency>
     <dependency>
       <groupId>dev.eoslint</groupId>
+      <artifactId>eoslint-drills</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.eoslint</groupId>
       <artifactId>eoslint-maven-plugin</artifactId>
       <scope>test</scope>
     </dependency>

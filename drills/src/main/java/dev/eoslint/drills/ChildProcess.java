@@ -7,6 +7,7 @@ import java.util.List;
 /**
  * An application in a process of its own. Its output goes to the test's, unless it is redirected.
  */
+@Api
 public final class ChildProcess implements Application {
   private final ProcessBuilder command;
 
@@ -15,11 +16,13 @@ public final class ChildProcess implements Application {
   }
 
   /** Runs any command. It must stay in the foreground. */
+  @Api
   public static ChildProcess of(ProcessBuilder command) {
     return new ChildProcess(command);
   }
 
   /** Runs a main class with the test's Java and class path. */
+  @Api
   public static ChildProcess java(Class<?> main, String... arguments) {
     ProcessBuilder command =
         new ProcessBuilder(

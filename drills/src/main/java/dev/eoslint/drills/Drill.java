@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * Otherwise it throws an {@link InconclusiveDrillError}. It first moves the group to the end of the
  * topic, so drills that run in parallel need groups and topics of their own.
  */
+@Api
 public final class Drill {
   /** With these, the drill's own clients could touch a broker, group or id that was not named. */
   private static final Set<String> RESERVED =
@@ -61,11 +62,13 @@ public final class Drill {
   }
 
   /** Begins a drill on the broker with these {@code bootstrap.servers}. */
+  @Api
   public static Drill on(String bootstrapServers) {
     return new Drill(named(bootstrapServers, "broker"));
   }
 
   /** Names the application's consumer group. */
+  @Api
   @CanIgnoreReturnValue
   public Drill group(String name) {
     group = named(name, "group");
@@ -73,6 +76,7 @@ public final class Drill {
   }
 
   /** Names the topic that the application consumes, which must exist. */
+  @Api
   @CanIgnoreReturnValue
   public Drill topic(String name) {
     topic = named(name, "topic");
@@ -80,6 +84,7 @@ public final class Drill {
   }
 
   /** Names an existing topic that the application writes to, for {@link DrillResult#output}. */
+  @Api
   @CanIgnoreReturnValue
   public Drill outputTopic(String name) {
     outputTopic = named(name, "output topic");
@@ -87,6 +92,7 @@ public final class Drill {
   }
 
   /** Names how the transactional ids of all instances start. No other id is fenced. */
+  @Api
   @CanIgnoreReturnValue
   public Drill transactionalIdPrefix(String start) {
     prefix = named(start, "prefix");
@@ -94,6 +100,7 @@ public final class Drill {
   }
 
   /** Adds a record to send. Key and value are strings, unless a serializer is set. */
+  @Api
   @CanIgnoreReturnValue
   public Drill record(@Nullable Object key, @Nullable Object value, Header... headers) {
     records.add(new Input(key, value, List.of(headers)));
@@ -104,6 +111,7 @@ public final class Drill {
    * Sets a harmless record whose commit shows that the application has passed all records before
    * it. It may be sent several times.
    */
+  @Api
   @CanIgnoreReturnValue
   public Drill sentinel(@Nullable Object key, @Nullable Object value, Header... headers) {
     sentinel = new Input(key, value, List.of(headers));
@@ -111,6 +119,7 @@ public final class Drill {
   }
 
   /** Says how to start an application that is not running yet. It is stopped after the drill. */
+  @Api
   @CanIgnoreReturnValue
   public Drill application(Application starter) {
     application = starter;
@@ -123,6 +132,7 @@ public final class Drill {
    * {@code @SpringBootTest}. They run again after the drill. Its objects live on, so state in
    * memory survives each restart; see {@link DrillResult#caveats}.
    */
+  @Api
   @CanIgnoreReturnValue
   public Drill runningApplication(Action stop, Action start) {
     application = new RunningApplication(stop, start);
@@ -132,6 +142,7 @@ public final class Drill {
   /**
    * Adds a condition that holds while no work is pending, for work that goes on after the commit.
    */
+  @Api
   @CanIgnoreReturnValue
   public Drill finishedWhen(Callable<Boolean> condition) {
     finished = condition;
@@ -139,6 +150,7 @@ public final class Drill {
   }
 
   /** Sets a Kafka key for the drill's own clients, such as {@code value.serializer}. */
+  @Api
   @CanIgnoreReturnValue
   public Drill clientSetting(String key, Object value) {
     requireArgument(!RESERVED.contains(key), "The drill sets '" + key + "' itself.");
@@ -147,6 +159,7 @@ public final class Drill {
   }
 
   /** Limits each wait. The default is 60 seconds, which outlasts a consumer's default session. */
+  @Api
   @CanIgnoreReturnValue
   public Drill timeout(Duration limit) {
     requireArgument(limit.toMillis() > 0, "The timeout must be positive.");
@@ -158,6 +171,7 @@ public final class Drill {
    * Sets how many failed calls for each record end an outage. It must exceed the application's own
    * limit. The default is 11, one more than Spring Kafka makes.
    */
+  @Api
   @CanIgnoreReturnValue
   public Drill outageAttempts(int attempts) {
     requireArgument(attempts > 0, "The number of attempts must be positive.");
@@ -166,6 +180,7 @@ public final class Drill {
   }
 
   /** Allows a broker that is not on loopback, such as a service container of a CI job. */
+  @Api
   @CanIgnoreReturnValue
   public Drill allowRemoteBroker() {
     remoteAllowed = true;
@@ -176,12 +191,14 @@ public final class Drill {
    * Delivers the records twice. That repeats even transactional output, so test that with {@link
    * #fenceBeforeCommit}.
    */
+  @Api
   @CanIgnoreReturnValue
   public DrillResult redeliver() {
     return run(new Redelivery());
   }
 
   /** Sends the records in a transaction that aborts. It needs a {@link #sentinel}. */
+  @Api
   @CanIgnoreReturnValue
   public DrillResult abortedInput() {
     require(sentinel != null, "sentinel()");
@@ -193,6 +210,7 @@ public final class Drill {
    * needs the {@link #transactionalIdPrefix}, the {@link #outputTopic} and the {@link
    * FencingInterceptor}.
    */
+  @Api
   @CanIgnoreReturnValue
   public DrillResult fenceBeforeCommit() {
     return fence(/* restarts= */ true);
@@ -202,6 +220,7 @@ public final class Drill {
    * Fences as {@link #fenceBeforeCommit} does, but leaves the application to itself unless it
    * stops. That shows code that goes on without seeking back. It also needs a {@link #sentinel}.
    */
+  @Api
   @CanIgnoreReturnValue
   public DrillResult fenceWithoutRestart() {
     require(sentinel != null, "sentinel()");
@@ -215,6 +234,7 @@ public final class Drill {
    *
    * @throws AssertionError if both instances initialize or use the same transactional id
    */
+  @Api
   @CanIgnoreReturnValue
   public DrillResult secondInstance(Application second) {
     // Spring numbers the ids of a prefix, so a used context can be at tx-2 while a new one has
@@ -232,6 +252,7 @@ public final class Drill {
    * @param repair also runs if the drill fails
    * @param failedCalls counts the calls that the broken system has refused, which proves the fault
    */
+  @Api
   @CanIgnoreReturnValue
   public DrillResult outage(Action breakIt, Action repair, Callable<? extends Number> failedCalls) {
     return run(new Outage(breakIt, repair, failedCalls, outageAttempts));
@@ -243,6 +264,7 @@ public final class Drill {
    *
    * @param processed counts the records whose work can be seen from outside, such as their rows
    */
+  @Api
   @CanIgnoreReturnValue
   public DrillResult killMidBatch(Callable<? extends Number> processed) {
     require(application instanceof ChildProcess, "a ChildProcess as its application()");

@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /** What the application has written to Kafka during a drill, and what the drill left untested. */
+@Api
 public final class DrillResult {
   private final Optional<List<ConsumerRecord<Object, Object>>> output;
   private final List<String> caveats;
@@ -19,6 +20,7 @@ public final class DrillResult {
    * also logged as warnings. With {@link Drill#runningApplication}, for example, a restart keeps
    * the application's objects.
    */
+  @Api
   public List<String> caveats() {
     return caveats;
   }
@@ -34,12 +36,14 @@ public final class DrillResult {
    *
    * @throws IllegalStateException if the drill names no output topic
    */
+  @Api
   public List<ConsumerRecord<Object, Object>> output() {
     return output.orElseThrow(
         () -> new IllegalStateException("The drill needs outputTopic() to read the output."));
   }
 
   /** Returns the values of the {@link #output}: strings, unless a deserializer is set. */
+  @Api
   public List<Object> outputValues() {
     return output().stream().map(ConsumerRecord::value).toList();
   }

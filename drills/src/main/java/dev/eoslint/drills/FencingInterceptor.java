@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Lets {@link Drill#fenceBeforeCommit} act between a send and its commit. Add it to {@code
  * interceptor.classes} of the application's producer. Outside that drill it does nothing.
  */
+@Api
 public final class FencingInterceptor implements ProducerInterceptor<Object, Object> {
   /** Kafka creates the interceptors, so only static state connects them with a drill. */
   static final Set<Listener> LISTENERS = ConcurrentHashMap.newKeySet();

@@ -3,6 +3,7 @@ package dev.eoslint.drills;
 import org.jspecify.annotations.Nullable;
 
 /** Fails a test whose drill has shown nothing, so that its assertions cannot pass by accident. */
+@Api
 public final class InconclusiveDrillError extends AssertionError {
   /** Why a drill has shown nothing. */
   public enum Reason {

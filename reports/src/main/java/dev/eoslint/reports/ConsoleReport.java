@@ -1,6 +1,7 @@
 package dev.eoslint.reports;
 
 import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.model.Api;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
@@ -29,6 +30,7 @@ import java.util.stream.Collectors;
  * The result for people: findings go to the output, notices and the summary to a second stream, so
  * that a pipe gets nothing but findings.
  */
+@Api
 public final class ConsoleReport implements Report {
 
   private final ConsoleStyle style;
@@ -54,6 +56,7 @@ public final class ConsoleReport implements Report {
    * @param diagnostics where notices and the summary go; stays open
    * @param elapsed how long the run took; left out of the summary when empty
    */
+  @Api
   public ConsoleReport(
       ConsoleStyle style,
       Path workingFolder,
@@ -132,6 +135,7 @@ public final class ConsoleReport implements Report {
         style, workingFolder, diagnostics, elapsed, listed, detail, Commands.GRADLE, allInfos);
   }
 
+  @Api
   @Override
   public void write(LintResult result, OutputStream out) throws IOException {
     write(result, out, finding -> true);

@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSummary;
 import dev.eoslint.analyzer.lint.SuppressedFinding;
 import dev.eoslint.analyzer.lint.account.MainCheckAccount;
+import dev.eoslint.analyzer.model.Api;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.RelatedSite;
 import dev.eoslint.analyzer.rule.Severity;
@@ -25,6 +26,7 @@ import java.util.Optional;
  * <p>{@code eoslint-report-1.schema.json} beside this class describes it. Fields may be added
  * within a version of the schema; readers skip what they do not know.
  */
+@Api
 public final class JsonReport implements Report {
 
   /** The version of the format. It grows when a field goes away or changes its meaning. */
@@ -37,10 +39,12 @@ public final class JsonReport implements Report {
    *
    * @param toolVersion the version of eoslint
    */
+  @Api
   public JsonReport(String toolVersion) {
     this.toolVersion = toolVersion;
   }
 
+  @Api
   @Override
   public void write(LintResult result, OutputStream out) throws IOException {
     JsonOutput.write(out, json -> new Document(json, result).write(toolVersion));

@@ -1,5 +1,6 @@
 package dev.eoslint.reports;
 
+import dev.eoslint.analyzer.model.Api;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import java.util.Optional;
  * @param suppressed whether findings that the sources silence are part of the report. GitHub shows
  *     them as open
  */
+@Api
 public record SarifOptions(
     String toolVersion,
     Optional<Path> repositoryRoot,
@@ -27,6 +29,7 @@ public record SarifOptions(
     boolean suppressed) {
 
   /** Returns options for a report that is the same on each machine and at each time. */
+  @Api
   public static SarifOptions reproducible(String toolVersion) {
     return new SarifOptions(
         toolVersion, Optional.empty(), Optional.empty(), false, Optional.empty(), false);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import dev.eoslint.analyzer.lint.DocsUrl;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.SuppressedFinding;
+import dev.eoslint.analyzer.model.Api;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.RuleDescription;
 import java.io.IOException;
@@ -21,6 +22,7 @@ import java.util.Optional;
  * Braces in messages stay single although section 3.11.5 of the standard wants them doubled: no
  * message has placeholders, and viewers show the text as it stands.
  */
+@Api
 public final class SarifReport implements Report {
 
   private static final String SCHEMA =
@@ -29,6 +31,7 @@ public final class SarifReport implements Report {
   private final SarifOptions options;
 
   /** Creates the report. */
+  @Api
   public SarifReport(SarifOptions options) {
     this.options = options;
   }
@@ -39,6 +42,7 @@ public final class SarifReport implements Report {
    * @throws IllegalArgumentException when the analysed tree does not lie in the repository root of
    *     the options
    */
+  @Api
   @Override
   public void write(LintResult result, OutputStream out) throws IOException {
     String prefix = pathOfTree(result.root());

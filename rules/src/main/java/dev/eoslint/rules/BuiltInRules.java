@@ -1,5 +1,6 @@
 package dev.eoslint.rules;
 
+import dev.eoslint.analyzer.model.Api;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleDescription;
 import dev.eoslint.analyzer.rule.RuleSet;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.ServiceLoader;
 
 /** The rules that come with eoslint. */
+@Api
 public final class BuiltInRules {
 
   private static final String PAGES = "/dev/eoslint/rules/";
@@ -15,6 +17,7 @@ public final class BuiltInRules {
   private BuiltInRules() {}
 
   /** Returns all rules, of which those of {@link DefaultRules} run by default. */
+  @Api
   public static RuleSet ruleSet() {
     List<Rule> rules = all();
     return new RuleSet(rules, descriptions(rules), DefaultRules.NAMES);

@@ -9,11 +9,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The classes of all modules, which are too many to import for each test class. */
+/** The classes of all modules of the linter, which are too many to import for each test class. */
 public final class ProductClasses {
   public static final JavaClasses ALL =
       new ClassFileImporter()
           .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+          .withImportOption(location -> !location.contains("/dev/eoslint/drills/"))
           .importLocations(locations());
 
   private ProductClasses() {}

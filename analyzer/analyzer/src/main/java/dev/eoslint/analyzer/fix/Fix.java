@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.fix;
 
+import dev.eoslint.analyzer.model.Api;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +13,8 @@ import java.util.Optional;
  * @param edits in their natural order and without conflicts; they can be in other files than the
  *     finding
  */
-public record Fix(String title, Optional<String> risk, List<TextEdit> edits) {
+@Api
+public record Fix(@Api String title, @Api Optional<String> risk, @Api List<TextEdit> edits) {
 
   /** Sorts the edits and drops repeated ones. */
   public Fix {

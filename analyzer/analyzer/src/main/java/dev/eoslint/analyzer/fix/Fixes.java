@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.fix;
 
 import dev.eoslint.analyzer.knowledge.names.Folders;
+import dev.eoslint.analyzer.model.Api;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
@@ -22,6 +23,7 @@ import java.util.function.Function;
  * The automatic fixes for the findings of one run. Each is worked out when it is first asked for,
  * from the texts that the run's sources give then. It can be used from several threads.
  */
+@Api
 public final class Fixes {
 
   /** Has no fix for any finding. */
@@ -86,6 +88,7 @@ public final class Fixes {
    * Returns the fix for all places of a finding of the run; empty if no fix is certain to be
    * correct.
    */
+  @Api
   public Optional<Fix> of(Finding finding) {
     // A part of another rule only repeats the cause, and needs no fix of its own.
     List<Place> places =

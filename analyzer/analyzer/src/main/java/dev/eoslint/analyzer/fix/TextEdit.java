@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.fix;
 
+import dev.eoslint.analyzer.model.Api;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.SourceText;
 import java.util.Collection;
@@ -12,7 +13,8 @@ import java.util.TreeSet;
  * @param site the range; empty for an insertion
  * @param replacement the new text, with the line ends of the file
  */
-public record TextEdit(Site site, String replacement) implements Comparable<TextEdit> {
+@Api
+public record TextEdit(@Api Site site, @Api String replacement) implements Comparable<TextEdit> {
 
   private static final Comparator<TextEdit> ORDER =
       Comparator.comparing(TextEdit::site).thenComparing(TextEdit::replacement);

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.lint;
 
 import dev.eoslint.analyzer.lint.account.MainCheckAccount;
+import dev.eoslint.analyzer.model.Api;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.guarantee.Guarantee;
@@ -28,13 +29,14 @@ import java.util.stream.Stream;
  *     lacks
  * @param mainChecks how each transactional client, transaction and call has ended
  */
+@Api
 public record Coverage(
     int producers,
     int consumers,
     int streamsApplications,
     int pipelines,
     int partlyKnownClients,
-    List<CoverageGap> gaps,
+    @Api List<CoverageGap> gaps,
     int unknownPipelines,
     List<CoverageGap> gapsWithFinding,
     Set<String> partialRules,
@@ -50,6 +52,7 @@ public record Coverage(
    * Returns the gaps of a map, which shows no findings, and so none of the checks that are
    * undecided.
    */
+  @Api
   public List<CoverageGap> allGaps() {
     return Stream.concat(gaps.stream(), gapsWithFinding.stream())
         .filter(gap -> !gap.headline())

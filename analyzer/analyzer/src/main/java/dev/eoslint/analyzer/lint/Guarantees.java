@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.lint;
 
 import dev.eoslint.analyzer.lint.peer.Neighborhood;
+import dev.eoslint.analyzer.model.Api;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.guarantee.GuaranteeMap;
 import dev.eoslint.analyzer.model.guarantee.PipelineVerdict;
@@ -14,6 +15,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** The verdicts of a run. The routes among them are worked out when they are first asked for. */
+@Api
 public final class Guarantees {
 
   /** No pipelines. */
@@ -53,6 +55,7 @@ public final class Guarantees {
   }
 
   /** Returns the pipelines of the map, without the cost of its routes. */
+  @Api
   public List<PipelineVerdict> pipelines() {
     return pipelines;
   }

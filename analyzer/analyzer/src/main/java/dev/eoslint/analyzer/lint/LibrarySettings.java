@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.lint;
 
+import dev.eoslint.analyzer.model.Api;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ import java.util.stream.Collectors;
  * @param mavenRepository the absolute folder of a local Maven repository, whose parents and BOMs
  *     give the versions of Spring Boot and Kafka
  */
+@Api
 public record LibrarySettings(
     boolean read,
     List<Path> classPath,
@@ -30,6 +32,7 @@ public record LibrarySettings(
     Optional<Path> builtIn,
     Optional<Path> mavenRepository) {
   /** Reads the jars that a build tool names, and keeps nothing between runs. */
+  @Api
   public static final LibrarySettings DEFAULT =
       new LibrarySettings(
           true,
@@ -64,6 +67,7 @@ public record LibrarySettings(
   }
 
   /** Returns these settings with another class path. */
+  @Api
   public LibrarySettings withClassPath(List<Path> jars) {
     return new LibrarySettings(
         read, jars, cache, moduleClassPaths, classes, builtIn, mavenRepository);
@@ -75,6 +79,7 @@ public record LibrarySettings(
   }
 
   /** Returns these settings with a cache in {@code folder}. */
+  @Api
   public LibrarySettings withCache(Path folder) {
     return new LibrarySettings(
         read, classPath, Optional.of(folder), moduleClassPaths, classes, builtIn, mavenRepository);

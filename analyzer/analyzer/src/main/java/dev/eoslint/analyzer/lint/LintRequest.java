@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.lint;
 
+import dev.eoslint.analyzer.model.Api;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.analyzer.source.ResolvedModule;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import java.util.stream.Collectors;
  * @param home the folder in {@code root} that fingerprints and pipeline ids are relative to, and
  *     from which the baseline is looked for upwards
  */
+@Api
 public record LintRequest(
     Path root,
     List<Path> inputs,
@@ -52,6 +54,7 @@ public record LintRequest(
   }
 
   /** Returns this request with other {@link #buffers}. */
+  @Api
   public LintRequest withBuffers(Map<Path, String> texts) {
     return new LintRequest(root, inputs, settings, modules, texts, home);
   }

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.lint;
 
 import dev.eoslint.analyzer.fix.Fixes;
 import dev.eoslint.analyzer.lint.account.MainCheckAccount;
+import dev.eoslint.analyzer.model.Api;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Finding;
@@ -38,19 +39,20 @@ import java.util.stream.Stream;
  * @param mistakes the kinds and causes of those findings
  * @param owners the applications that they harm
  */
+@Api
 public record LintResult(
     Path root,
-    List<Finding> findings,
+    @Api List<Finding> findings,
     List<SuppressedFinding> suppressed,
-    List<Notice> notices,
+    @Api List<Notice> notices,
     List<RuleDescription> rules,
-    LintSummary summary,
+    @Api LintSummary summary,
     SourceTree sources,
-    Coverage coverage,
+    @Api Coverage coverage,
     Optional<DocsUrl> docsUrl,
     KnownFindings known,
-    Guarantees guarantees,
-    Fixes fixes,
+    @Api Guarantees guarantees,
+    @Api Fixes fixes,
     Mistakes mistakes,
     FindingOwners owners) {
 
@@ -63,6 +65,7 @@ public record LintResult(
   }
 
   /** Returns whether something that matters was not analysed. */
+  @Api
   public boolean incomplete() {
     return !failures().isEmpty();
   }
@@ -97,6 +100,7 @@ public record LintResult(
   }
 
   /** Returns the open findings, with the parts of each in its stead, in their natural order. */
+  @Api
   public List<Finding> unfolded() {
     return findings.stream().flatMap(each -> each.unfolded().stream()).sorted().toList();
   }

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.lint;
 import dev.eoslint.analyzer.analysis.AnalysisCache;
 import dev.eoslint.analyzer.dialect.effect.catalogue.DeclaredClient;
 import dev.eoslint.analyzer.lint.peer.PeerFiles;
+import dev.eoslint.analyzer.model.Api;
 import dev.eoslint.analyzer.project.Project;
 import dev.eoslint.analyzer.project.ProjectReader;
 import dev.eoslint.analyzer.source.DeepStack;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A session notices changes of the request, including its buffers. It must be told of changes on
  * disk. It is thread-safe, and runs one request at a time.
  */
+@Api
 public final class LintSession {
 
   private final BiFunction<LintRequest, Predicate<Path>, LintRun> runs;
@@ -61,6 +63,7 @@ public final class LintSession {
    * @param cancelled is asked between the steps of the run, from several threads
    * @throws CancellationException if it answers yes; the modules that were finished are kept
    */
+  @Api
   public LintResult lint(LintRequest request, BooleanSupplier cancelled) {
     return lint(request, until(cancelled));
   }
@@ -116,11 +119,13 @@ public final class LintSession {
    * Records that a file or folder was created, changed or deleted on disk. The next run also finds
    * all other changes that sizes and modification times show.
    */
+  @Api
   public void fileChanged(Path path) {
     changed.add(path.toAbsolutePath().normalize());
   }
 
   /** Makes the next run start from scratch. */
+  @Api
   public void reset() {
     resetWanted.set(true);
   }

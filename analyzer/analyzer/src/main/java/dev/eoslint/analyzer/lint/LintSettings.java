@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.dialect.effect.catalogue.DeclaredClient;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.lint.account.MainCheck;
 import dev.eoslint.analyzer.lint.account.MainCheckAccount;
+import dev.eoslint.analyzer.model.Api;
 import dev.eoslint.analyzer.model.RuntimeFacts;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Severity;
@@ -44,6 +45,7 @@ import java.util.function.Consumer;
  * @param failOnUnchecked whether what a main check could not decide is an error
  * @param failOnStaleBaseline whether a baseline that needs pruning makes the run fail
  */
+@Api
 public record LintSettings(
     List<String> excludes,
     boolean includeTests,
@@ -74,6 +76,7 @@ public record LintSettings(
   }
 
   /** Returns the settings of a project that says nothing. */
+  @Api
   public static LintSettings defaults() {
     return new LintSettings(
         List.of(),
@@ -111,6 +114,7 @@ public record LintSettings(
   }
 
   /** Returns these settings with findings on less reliable evidence as warnings, or as infos. */
+  @Api
   public LintSettings withStrict(boolean on) {
     return with(copy -> copy.strict = on);
   }
@@ -126,6 +130,7 @@ public record LintSettings(
   }
 
   /** Returns these settings with another minimum of severity. */
+  @Api
   public LintSettings withMinimumSeverity(Severity minimum) {
     return with(copy -> copy.minimumSeverity = minimum);
   }
@@ -141,6 +146,7 @@ public record LintSettings(
   }
 
   /** Returns these settings with {@code setting} for one rule. */
+  @Api
   public LintSettings withRule(String name, RuleSetting setting) {
     return with(copy -> copy.rules.put(name, setting));
   }
@@ -175,6 +181,7 @@ public record LintSettings(
    * are set. The name of a rule turns it on. That of a group leaves off the rules that are off,
    * unless all are: then it turns on those that are on by default.
    */
+  @Api
   public LintSettings withOnlyRules(Collection<String> names, RuleCatalogue catalogue) {
     Set<String> kept = new HashSet<>();
     Set<String> turnedOn = new HashSet<>(names);
@@ -203,6 +210,7 @@ public record LintSettings(
   }
 
   /** Returns these settings with the named rules not running. */
+  @Api
   public LintSettings withoutRules(Collection<String> names) {
     LintSettings remaining = this;
     for (String name : names) {
@@ -228,6 +236,7 @@ public record LintSettings(
   }
 
   /** Returns these settings with others for libraries. */
+  @Api
   public LintSettings withLibraries(LibrarySettings others) {
     return with(copy -> copy.libraries = others);
   }

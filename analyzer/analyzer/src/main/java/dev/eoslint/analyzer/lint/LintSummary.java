@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.lint;
 
 import dev.eoslint.analyzer.knowledge.names.Folders;
+import dev.eoslint.analyzer.model.Api;
 import dev.eoslint.analyzer.rule.Severity;
 import java.util.Collections;
 import java.util.Map;
@@ -20,6 +21,7 @@ import java.util.TreeMap;
  * @param failOn the lowest severity that fails the run, as its settings say
  * @param minimumSeverity findings of a lower severity were not looked for
  */
+@Api
 public record LintSummary(
     int javaFiles,
     int configurationFiles,
@@ -28,7 +30,7 @@ public record LintSummary(
     String home,
     Map<String, String> kafkaVersions,
     FailingLevel failOn,
-    Severity minimumSeverity) {
+    @Api Severity minimumSeverity) {
 
   /** Copies the versions. */
   public LintSummary {

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.analysis.KnownLibraries;
 import dev.eoslint.analyzer.analysis.ReadApplication;
 import dev.eoslint.analyzer.analysis.ReadOptions;
 import dev.eoslint.analyzer.coverage.UnsupportedCode;
+import dev.eoslint.analyzer.model.Api;
 import dev.eoslint.analyzer.project.Project;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleDescription;
@@ -24,6 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Lints source trees. One linter can lint several trees, one after the other or at once. */
+@Api
 public final class Linter {
 
   private static final String PAGES = "/dev/eoslint/analyzer/lint/";
@@ -48,6 +50,7 @@ public final class Linter {
    * @throws IllegalArgumentException when rules and descriptions do not belong together, or a name
    *     is twice there or of no rule
    */
+  @Api
   public Linter(RuleSet rules) {
     this(rules, new ReadingStep.OfApplications());
   }
@@ -80,11 +83,13 @@ public final class Linter {
   }
 
   /** Returns all rules that this linter knows. */
+  @Api
   public RuleCatalogue catalogue() {
     return catalogue;
   }
 
   /** Returns all that there is to tell about the inputs. What fails becomes a notice. */
+  @Api
   public LintResult lint(LintRequest request) {
     return lint(request, Progress.NONE);
   }
@@ -116,6 +121,7 @@ public final class Linter {
   }
 
   /** Returns a session, which reuses its earlier runs where an edit does not affect them. */
+  @Api
   public LintSession openSession() {
     return new LintSession(
         (request, focus) -> new LintRun(rules, catalogue, reading, request, focus));

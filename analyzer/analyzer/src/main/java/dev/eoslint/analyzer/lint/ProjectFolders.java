@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.lint;
 
 import dev.eoslint.analyzer.knowledge.names.Folders;
+import dev.eoslint.analyzer.model.Api;
 import dev.eoslint.analyzer.model.RuntimeFacts;
 import dev.eoslint.analyzer.source.BaselineName;
 import dev.eoslint.analyzer.source.ResolvedModule;
@@ -19,7 +20,8 @@ import java.util.Optional;
  * @param service the folder in the root from which the settings file and the baseline are looked
  *     for upwards
  */
-public record ProjectFolders(Path root, Path service) {
+@Api
+public record ProjectFolders(@Api Path root, Path service) {
 
   /**
    * Returns the folders for the inputs.
@@ -27,6 +29,7 @@ public record ProjectFolders(Path root, Path service) {
    * @param inputs absolute, normalized folders or single files that exist, at least one
    * @throws IllegalArgumentException when there is no input or the inputs lie on different drives
    */
+  @Api
   public static ProjectFolders of(List<Path> inputs) {
     return of(inputs, List.of());
   }
@@ -72,6 +75,7 @@ public record ProjectFolders(Path root, Path service) {
    *
    * @throws SettingsException when the file cannot be read or says something unknown
    */
+  @Api
   public LintSettings settings(RuleCatalogue catalogue) throws SettingsException {
     Optional<Path> file = settingsFile();
     return file.isPresent()
@@ -128,6 +132,7 @@ public record ProjectFolders(Path root, Path service) {
   }
 
   /** Returns a request for inputs in these folders. */
+  @Api
   public LintRequest request(
       List<Path> inputs, LintSettings settings, List<ResolvedModule> modules) {
     return new LintRequest(root, inputs, settings, modules).withHome(home());

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.lint;
 
 import dev.eoslint.analyzer.lint.account.MainCheckAccount;
+import dev.eoslint.analyzer.model.Api;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.rule.RuleDescription;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The rules that a run can choose from, in the order of their names. */
+@Api
 public final class RuleCatalogue {
 
   private final List<RuleDescription> rules;
@@ -70,6 +72,7 @@ public final class RuleCatalogue {
    * Returns the groups: {@link RuleGroup#MAIN_CHECKS}, the four that it holds, and then the others.
    * A custom rule is in no group, and hides the group whose name it has.
    */
+  @Api
   public List<RuleGroup> groups() {
     return groups;
   }

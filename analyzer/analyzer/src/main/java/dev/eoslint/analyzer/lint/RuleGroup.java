@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.lint;
 
+import dev.eoslint.analyzer.model.Api;
 import dev.eoslint.analyzer.rule.RuleDescription;
 import java.util.List;
 
@@ -10,7 +11,8 @@ import java.util.List;
  * @param title a short noun phrase
  * @param rules its rules, never none
  */
-public record RuleGroup(String name, String title, List<RuleDescription> rules) {
+@Api
+public record RuleGroup(@Api String name, @Api String title, List<RuleDescription> rules) {
 
   /** The name of the group that holds the groups of the four main checks. */
   public static final String MAIN_CHECKS = "main-checks";
@@ -21,6 +23,7 @@ public record RuleGroup(String name, String title, List<RuleDescription> rules) 
   }
 
   /** Returns the names of its rules. */
+  @Api
   public List<String> ruleNames() {
     return rules.stream().map(RuleDescription::name).toList();
   }

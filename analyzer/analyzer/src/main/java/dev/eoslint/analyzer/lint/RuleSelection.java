@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.lint;
 
+import dev.eoslint.analyzer.model.Api;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Objects;
@@ -12,12 +13,14 @@ import java.util.stream.Stream;
  * @param select the only rules or groups to run; empty to leave that to the settings
  * @param ignore rules or groups not to run
  */
+@Api
 public record RuleSelection(List<String> select, List<String> ignore) implements Serializable {
 
   /** Leaves the choice to the settings. */
   public static final RuleSelection NONE = new RuleSelection(List.of(), List.of());
 
   /** Accepts comma-separated names in each element. */
+  @Api
   public RuleSelection {
     select = names(select);
     ignore = names(ignore);
@@ -35,6 +38,7 @@ public record RuleSelection(List<String> select, List<String> ignore) implements
    * Returns {@code settings} with this selection applied. If a rule is both selected and ignored,
    * the narrower name decides, and of two equal names the ignored one.
    */
+  @Api
   public LintSettings over(LintSettings settings, RuleCatalogue catalogue) {
     return (select.isEmpty() ? settings : settings.withOnlyRules(select, catalogue))
         .withSelective(settings.selective() || !equals(NONE))

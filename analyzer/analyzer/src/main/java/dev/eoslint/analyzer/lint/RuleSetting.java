@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.lint;
 
+import dev.eoslint.analyzer.model.Api;
 import dev.eoslint.analyzer.rule.Severity;
 import java.util.List;
 import java.util.Locale;
@@ -11,15 +12,17 @@ import java.util.Optional;
  * @param on whether the rule runs
  * @param severity the severity of all its findings; empty when the rule decides
  */
+@Api
 public record RuleSetting(boolean on, Optional<Severity> severity) {
 
   /** The rule does not run. */
-  public static final RuleSetting OFF = new RuleSetting(false, Optional.empty());
+  @Api public static final RuleSetting OFF = new RuleSetting(false, Optional.empty());
 
   /** The rule runs with its own severity. */
-  public static final RuleSetting ON = new RuleSetting(true, Optional.empty());
+  @Api public static final RuleSetting ON = new RuleSetting(true, Optional.empty());
 
   /** Returns the setting of a rule that runs and whose findings have this severity. */
+  @Api
   public static RuleSetting of(Severity severity) {
     return new RuleSetting(true, Optional.of(severity));
   }

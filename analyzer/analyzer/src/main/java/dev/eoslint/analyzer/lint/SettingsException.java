@@ -1,11 +1,13 @@
 package dev.eoslint.analyzer.lint;
 
+import dev.eoslint.analyzer.model.Api;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.Notice;
 import java.util.List;
 import java.util.stream.Collectors;
 
 /** A settings file says something that eoslint does not understand. Nothing was analysed. */
+@Api
 public final class SettingsException extends Exception {
 
   private static final long serialVersionUID = 1L;
@@ -28,6 +30,7 @@ public final class SettingsException extends Exception {
   }
 
   /** Returns what is wrong, and where. */
+  @Api
   public List<Notice> problems() {
     return problems;
   }

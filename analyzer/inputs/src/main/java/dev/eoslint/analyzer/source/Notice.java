@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.source;
 
+import dev.eoslint.analyzer.model.Api;
 import dev.eoslint.analyzer.model.Site;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -14,7 +15,9 @@ import java.util.Comparator;
  * @param isFault whether the cause is a bug in eoslint rather than the input
  * @param isProminent whether it is a note that even the reports without other notes show
  */
-public record Notice(Level level, Site site, String message, boolean isFault, boolean isProminent)
+@Api
+public record Notice(
+    Level level, @Api Site site, @Api String message, boolean isFault, boolean isProminent)
     implements Comparable<Notice> {
 
   private static final String PLEASE_REPORT = "Please report this fault of eoslint.";

@@ -25,13 +25,14 @@ import java.util.stream.Stream;
  *     visible settings and the defaults then hold unless it overrides them
  * @param unseen what has made it incomplete, if code has
  */
+@Api
 public record ClientConfig(
     ClientRole role,
     List<Setting> settings,
     List<IgnoredSetting> ignored,
     List<FrameworkDefault> frameworkDefaults,
-    boolean complete,
-    Optional<String> profile,
+    @Api boolean complete,
+    @Api Optional<String> profile,
     Optional<Site> beginning,
     Optional<KeyNaming> naming,
     Optional<String> unreadSource,
@@ -163,6 +164,12 @@ public record ClientConfig(
     return settings.stream().filter(s -> s.key().equals(key)).reduce((first, second) -> second);
   }
 
+  /** Returns the text that {@code key} is set to last; empty if it is not set, or not known. */
+  @Api
+  public Optional<String> text(String key) {
+    return lastSetting(key).flatMap(setting -> setting.value().text());
+  }
+
   /**
    * Returns the place to report when a setting is missing: where it belongs, or else where the
    * client is made.
@@ -172,6 +179,7 @@ public record ClientConfig(
   }
 
   /** Returns whether {@code key} is set on at least one path. */
+  @Api
   public boolean mentions(String key) {
     return lastSetting(key).isPresent();
   }

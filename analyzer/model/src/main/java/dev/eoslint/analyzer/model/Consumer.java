@@ -19,10 +19,11 @@ import java.util.List;
  * @param module the module that owns it
  * @param topicPatterns the regular expressions that it subscribes to
  */
+@Api
 public record Consumer(
-    Site creation,
+    @Api Site creation,
     Framework framework,
-    List<ClientConfig> configs,
+    @Api List<ClientConfig> configs,
     List<Value> topics,
     boolean subscribes,
     boolean keepsPositions,

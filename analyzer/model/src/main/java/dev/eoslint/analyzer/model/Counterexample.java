@@ -2,16 +2,18 @@ package dev.eoslint.analyzer.model;
 
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * A run in which a record is lost or repeated.
  *
  * @param steps what happens, in order; the last is the {@link Kind#HARM harm}
  */
-public record Counterexample(List<Step> steps) {
+@Api
+public record Counterexample(@Api List<Step> steps) {
 
   /** Shows nothing. */
-  public static final Counterexample NONE = new Counterexample(List.of());
+  @Api public static final Counterexample NONE = new Counterexample(List.of());
 
   /** Copies the list. */
   public Counterexample {
@@ -24,9 +26,11 @@ public record Counterexample(List<Step> steps) {
    * @param text a short lower-case clause without line numbers or a final period, such as "the POST
    *     fails"; it can hold names from the sources
    */
-  public record Step(Kind kind, Site site, String text) {}
+  @Api
+  public record Step(@Api Kind kind, @Api Site site, @Api String text) {}
 
   /** The part that a step plays in the run. */
+  @Api
   public enum Kind {
     /** The code does something. */
     ACTION,
@@ -36,6 +40,13 @@ public record Counterexample(List<Step> steps) {
     RECOVERY,
     /** The outcome, always the last step. */
     HARM
+  }
+
+  /** Returns this run with one more step. */
+  @Api
+  public Counterexample then(Kind kind, Site site, String text) {
+    return new Counterexample(
+        Stream.concat(steps.stream(), Stream.of(new Step(kind, site, text))).toList());
   }
 
   /** Returns whether there are no steps. */

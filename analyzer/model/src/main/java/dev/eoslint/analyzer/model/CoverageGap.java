@@ -16,11 +16,12 @@ import java.util.List;
  * @param headline whether it leaves auto-commit, isolation or the id of a transaction undecided.
  *     Such gaps come first
  */
+@Api
 public record CoverageGap(
-    Site site,
+    @Api Site site,
     Kind kind,
-    String reason,
-    String remedy,
+    @Api String reason,
+    @Api String remedy,
     List<String> pipelines,
     boolean uncompiled,
     ClassPathAdvice advice,

@@ -12,9 +12,10 @@ import java.util.stream.Stream;
  * @param assumptions what it takes for granted
  * @param gaps what the sources leave open
  */
+@Api
 public record Grounds(
     List<Evidence> evidence,
-    List<Weakness> weaknesses,
+    @Api List<Weakness> weaknesses,
     List<Assumption> assumptions,
     List<Gap> gaps) {
 
@@ -37,7 +38,9 @@ public record Grounds(
    *
    * @param counterexample a run that does the harm; empty if none is known
    */
-  public record Weakness(Harm harm, Site site, String text, Counterexample counterexample) {}
+  @Api
+  public record Weakness(
+      Harm harm, @Api Site site, @Api String text, @Api Counterexample counterexample) {}
 
   /** What a verdict takes for granted, in one sentence. */
   public record Assumption(Site site, String text) {}

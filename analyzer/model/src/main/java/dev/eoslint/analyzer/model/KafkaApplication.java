@@ -46,11 +46,12 @@ import java.util.stream.Stream;
  * @param neededProperties the properties of a framework that the code also reads
  * @param peers what the maps of other repositories say
  */
+@Api
 public record KafkaApplication(
     ConfigKeys keys,
     KafkaVersions versions,
-    List<Producer> producers,
-    List<Consumer> consumers,
+    @Api List<Producer> producers,
+    @Api List<Consumer> consumers,
     List<TransactionScope> transactions,
     List<Pipeline> pipelines,
     TransactionProtocol protocol,

@@ -19,10 +19,11 @@ import java.util.Set;
  *     from a main method in view
  * @param module the module that owns it
  */
+@Api
 public record Producer(
-    Site creation,
+    @Api Site creation,
     Framework framework,
-    List<ClientConfig> configs,
+    @Api List<ClientConfig> configs,
     List<TransactionalIdentity> identities,
     Copies copies,
     boolean shortLived,

@@ -15,7 +15,13 @@ import org.jspecify.annotations.Nullable;
  * @param endLine 1-based line of the position after the last character
  * @param endColumn 1-based column of the position after the last character
  */
-public record Site(String file, int startLine, int startColumn, int endLine, int endColumn)
+@Api
+public record Site(
+    @Api String file,
+    @Api int startLine,
+    @Api int startColumn,
+    @Api int endLine,
+    @Api int endColumn)
     implements Comparable<Site> {
 
   private static final Comparator<Site> ORDER =
@@ -72,6 +78,7 @@ public record Site(String file, int startLine, int startColumn, int endLine, int
   }
 
   /** Returns the file name of the jar that this is in, if it is in a library. */
+  @Api
   public Optional<String> library() {
     return libraryOf(file);
   }

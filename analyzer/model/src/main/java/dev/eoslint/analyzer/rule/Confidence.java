@@ -1,10 +1,12 @@
 package dev.eoslint.analyzer.rule;
 
+import dev.eoslint.analyzer.model.Api;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
 /** How sure a finding is, from the least to the most. */
+@Api
 public enum Confidence {
   /** A hint that people must judge. */
   LOW,

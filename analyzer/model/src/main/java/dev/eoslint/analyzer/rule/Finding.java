@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.rule;
 
+import dev.eoslint.analyzer.model.Api;
 import dev.eoslint.analyzer.model.Counterexample;
 import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.Site;
@@ -28,20 +29,21 @@ import java.util.Optional;
  * @param circumstances the facts that can make it less severe than its rule
  * @param fixDetails its fix as code, and the cause that it shares with others
  */
+@Api
 public record Finding(
-    String rule,
-    Severity severity,
-    Confidence confidence,
-    String message,
-    Site site,
+    @Api String rule,
+    @Api Severity severity,
+    @Api Confidence confidence,
+    @Api String message,
+    @Api Site site,
     List<RelatedSite> related,
     List<RelatedSite> path,
-    String why,
-    String fix,
-    Counterexample counterexample,
-    List<Finding> parts,
-    Optional<EvidenceClass> evidence,
-    boolean lowered,
+    @Api String why,
+    @Api String fix,
+    @Api Counterexample counterexample,
+    @Api List<Finding> parts,
+    @Api Optional<EvidenceClass> evidence,
+    @Api boolean lowered,
     List<Circumstance> circumstances,
     FixDetails fixDetails)
     implements Comparable<Finding> {

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.rule;
 
+import dev.eoslint.analyzer.model.Api;
 import dev.eoslint.analyzer.model.Client;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Setting;
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
  *     consumers; empty if it is meant for all of the client
  * @param risk what a person has to decide first, in full sentences; empty if nothing
  */
+@Api
 public record FixIntent(
     String title,
     List<Change> changes,
@@ -38,6 +40,7 @@ public record FixIntent(
   }
 
   /** Changes the setting of {@code key} that takes effect, or else adds one. */
+  @Api
   public static FixIntent set(Client client, ClientConfig config, String key, String value) {
     return of(
             "Set %s to %s".formatted(key, value),
@@ -74,6 +77,7 @@ public record FixIntent(
   }
 
   /** Returns this intent as one whose fix is unsafe for {@code reason}. */
+  @Api
   public FixIntent withRisk(String reason) {
     return new FixIntent(title, changes, clients, entry, Optional.of(reason));
   }

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.rule;
 
+import dev.eoslint.analyzer.model.Api;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Counterexample;
 import dev.eoslint.analyzer.model.EvidenceClass;
@@ -36,6 +37,7 @@ import java.util.stream.Stream;
  * @param fixDetails its fix as code, and the cause that it shares with others
  * @param choices how the calls with several targets that lead to it came to theirs
  */
+@Api
 public record Problem(
     Site site,
     String message,
@@ -65,6 +67,7 @@ public record Problem(
   }
 
   /** Returns a problem without related places, with the rule's own severity and confidence. */
+  @Api
   public static Problem at(Site site, String message) {
     return new Problem(
         site,
@@ -111,6 +114,7 @@ public record Problem(
   }
 
   /** Returns this problem with its own severity. */
+  @Api
   public Problem withSeverity(Severity own) {
     return with(copy -> copy.severity = Optional.of(own));
   }
@@ -121,21 +125,25 @@ public record Problem(
   }
 
   /** Returns this problem with its consequence or cause. */
+  @Api
   public Problem withWhy(String text) {
     return with(copy -> copy.why = text);
   }
 
   /** Returns this problem with the change that solves it. */
+  @Api
   public Problem withFix(String text) {
     return with(copy -> copy.fix = text);
   }
 
   /** Returns this problem with an automatic fix. */
+  @Api
   public Problem withIntent(FixIntent automatic) {
     return with(copy -> copy.intent = Optional.of(automatic));
   }
 
   /** Returns this problem with a run in which it does harm. */
+  @Api
   public Problem withCounterexample(Counterexample run) {
     return with(copy -> copy.counterexample = run);
   }

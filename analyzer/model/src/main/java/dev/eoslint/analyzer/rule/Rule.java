@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.rule;
 
+import dev.eoslint.analyzer.model.Api;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import java.util.List;
 
@@ -7,6 +8,7 @@ import java.util.List;
  * Judges the model of an application. Implementations are final, stateless, carry exactly one
  * {@link RuleInfo}, and are registered as services; whether a rule is on by default is one list.
  */
+@Api
 public interface Rule {
 
   /**
@@ -14,5 +16,6 @@ public interface Rule {
    *
    * <p>Silent unless shown: an unknown value or an incomplete configuration is never a problem.
    */
+  @Api
   List<Problem> judge(KafkaApplication application);
 }

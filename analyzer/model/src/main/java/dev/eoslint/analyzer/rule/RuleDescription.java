@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.rule;
 
+import dev.eoslint.analyzer.model.Api;
 import dev.eoslint.analyzer.model.EvidenceClass;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -23,8 +24,9 @@ import java.util.stream.Stream;
  * @param otherSeverities the other severities that its findings can have, each with a clause that
  *     follows "if"
  */
+@Api
 public record RuleDescription(
-    String name,
+    @Api String name,
     String title,
     String since,
     Severity severity,
@@ -48,6 +50,7 @@ public record RuleDescription(
    * @param pageFolder absolute resource folder with a final slash: {@code /dev/eoslint/rules/}
    * @throws IllegalStateException when the annotation is missing
    */
+  @Api
   public static RuleDescription of(Class<?> type, String pageFolder) {
     RuleInfo info = type.getAnnotation(RuleInfo.class);
     if (info == null) {

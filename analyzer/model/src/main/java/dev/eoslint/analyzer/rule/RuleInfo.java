@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.rule;
 
+import dev.eoslint.analyzer.model.Api;
 import dev.eoslint.analyzer.model.EvidenceClass;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
@@ -11,39 +12,50 @@ import java.lang.annotation.Target;
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
+@Api
 public @interface RuleInfo {
 
   /** The kebab-case name, the only identifier of the rule everywhere. It names the problem. */
+  @Api
   String name();
 
   /** A short noun phrase without final period. */
+  @Api
   String title();
 
   /** The version of eoslint that brought the rule. */
+  @Api
   String since();
 
   /** What a problem of this rule costs unless the problem says otherwise. */
+  @Api
   Severity severity();
 
   /** When a problem is an error instead, as a clause that follows "if"; empty for never. */
+  @Api
   String errorIf() default "";
 
   /** When a problem is a warning instead, as a clause that follows "if"; empty for never. */
+  @Api
   String warningIf() default "";
 
   /** When a problem is an info instead, as a clause that follows "if"; empty for never. */
+  @Api
   String infoIf() default "";
 
   /** How sure the rule is unless the problem says otherwise. */
+  @Api
   Confidence confidence();
 
   /** The Kafka client versions that the rule speaks of, for people. */
   String kafkaVersions() default "all";
 
   /** Words that group rules in reports: {@code consumer}, {@code transactions}, ... */
+  @Api
   String[] tags();
 
   /** Whether its problems can have an automatic fix. */
+  @Api
   boolean fixable() default false;
 
   /**

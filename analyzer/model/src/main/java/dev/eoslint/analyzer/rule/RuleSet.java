@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.rule;
 
+import dev.eoslint.analyzer.model.Api;
 import java.util.List;
 import java.util.Set;
 
@@ -10,10 +11,12 @@ import java.util.Set;
  * @param descriptions what the rules are, in any order
  * @param onByDefault the names of those that run unless the settings say otherwise
  */
+@Api
 public record RuleSet(
-    List<Rule> rules, List<RuleDescription> descriptions, Set<String> onByDefault) {
+    @Api List<Rule> rules, @Api List<RuleDescription> descriptions, @Api Set<String> onByDefault) {
 
   /** Copies the collections. */
+  @Api
   public RuleSet {
     rules = List.copyOf(rules);
     descriptions = List.copyOf(descriptions);

@@ -1,10 +1,12 @@
 package dev.eoslint.analyzer.rule;
 
+import dev.eoslint.analyzer.model.Api;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
 /** What a finding costs if it is true, from the least to the most. */
+@Api
 public enum Severity {
   /** SuggestedFix. */
   INFO,

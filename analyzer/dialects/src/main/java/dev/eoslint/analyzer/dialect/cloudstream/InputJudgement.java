@@ -211,11 +211,7 @@ record InputJudgement(
   }
 
   private static boolean startsAtBeginning(ClientConfig config) {
-    return config
-        .lastSetting("auto.offset.reset")
-        .flatMap(reset -> reset.value().text())
-        .filter("earliest"::equals)
-        .isPresent();
+    return config.text("auto.offset.reset").filter("earliest"::equals).isPresent();
   }
 
   private void stateCommit(AckMode known, FlowFact flow, ClientFact consumer) {

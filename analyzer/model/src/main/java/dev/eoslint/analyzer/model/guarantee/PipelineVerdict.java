@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.model.guarantee;
 
+import dev.eoslint.analyzer.model.Api;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Site;
@@ -24,17 +25,18 @@ import java.util.Optional;
  *     for a pipeline of this one
  * @param transactional whether it is seen to commit offsets or send records in a Kafka transaction
  */
+@Api
 public record PipelineVerdict(
     String id,
-    String name,
+    @Api String name,
     Flow.Kind kind,
     String framework,
     String module,
-    Site site,
+    @Api Site site,
     List<Topic> inputs,
     List<OutputVerdict> outputs,
     List<EffectVerdict> effects,
-    Verdict verdict,
+    @Api Verdict verdict,
     List<CostAdvice> advice,
     List<Promise> promises,
     List<Site> extent,
@@ -85,6 +87,7 @@ public record PipelineVerdict(
   }
 
   /** Returns whether the run has searched it. If not, all its verdicts are {@code unknown}. */
+  @Api
   public boolean isSearched() {
     return verdict.grounds().gaps().stream()
         .noneMatch(gap -> gap.kind() == Grounds.GapKind.NOT_SEARCHED);

@@ -1,9 +1,11 @@
 package dev.eoslint.analyzer.model.guarantee;
 
+import dev.eoslint.analyzer.model.Api;
 import dev.eoslint.analyzer.model.Grounds;
 
 /** A guarantee and what it rests on. */
-public record Verdict(Guarantee guarantee, Grounds grounds) {
+@Api
+public record Verdict(Guarantee guarantee, @Api Grounds grounds) {
 
   /** Returns the verdict that {@code grounds} justify. */
   public static Verdict of(Grounds grounds) {

@@ -102,8 +102,7 @@ public final class Serializers implements CallObserver {
             .flatMap(Serializers::formatOfClass);
     return format.equals(Optional.of(WRAPPER))
         ? config
-            .lastSetting("spring.deserializer.%s.delegate.class".formatted(part))
-            .flatMap(delegate -> delegate.value().text())
+            .text("spring.deserializer.%s.delegate.class".formatted(part))
             .flatMap(Serializers::formatOfClass)
         : format;
   }
