@@ -21,15 +21,10 @@ public final class Server {
    * Serves until the editor sends {@code exit} or closes {@code in}.
    *
    * @param cache where results are kept for the next start
+   * @param mavenRepository the local repository from which inherited versions are read
    * @param version the version that the server announces
    * @return whether the editor asked for a shutdown first
    */
-  public static boolean serve(
-      Linter linter, ResultCache cache, String version, InputStream in, OutputStream out) {
-    return serve(linter, cache, Optional.empty(), version, in, out);
-  }
-
-  /** Serves an editor, and reads inherited versions from the given local Maven repository. */
   public static boolean serve(
       Linter linter,
       ResultCache cache,

@@ -209,24 +209,10 @@ public final class MavenConsoleLines {
   }
 
   /**
-   * Returns the numbered steps of a finding's counterexample, indented to follow its line. No build
-   * server takes them for findings of their own, since they do not start with a position.
-   */
-  public List<String> steps(Finding finding) {
-    return new Steps(finding.counterexample(), finding.site())
-        .lines().stream().map(line -> "  " + line).toList();
-  }
-
-  /**
-   * Returns the two lines that close the run.
+   * Returns the two lines that close the run of a module with this failing level.
    *
    * @param elapsed how long the run took; not told when empty
    */
-  public String summary(Optional<Duration> elapsed) {
-    return summary(elapsed, result.summary().failOn());
-  }
-
-  /** Returns the two lines that close the run, for a module with a failing level of its own. */
   public String summary(Optional<Duration> elapsed, FailingLevel failOn) {
     List<CoverageGap> gaps = result.coverage().gaps();
     return (gaps.isEmpty() ? "" : "Not checked: " + SummaryLine.ofGaps(gaps) + ". ")

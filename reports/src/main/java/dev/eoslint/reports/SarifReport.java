@@ -3,7 +3,6 @@ package dev.eoslint.reports;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.eoslint.analyzer.lint.DocsUrl;
 import dev.eoslint.analyzer.lint.LintResult;
-import dev.eoslint.analyzer.lint.SuppressedFinding;
 import dev.eoslint.analyzer.model.Api;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.RuleDescription;
@@ -21,6 +20,9 @@ import java.util.Optional;
  * <p>One run. All rules that were active are listed, so that "clean" can be told from "not run".
  * Braces in messages stay single although section 3.11.5 of the standard wants them doubled: no
  * message has placeholders, and viewers show the text as it stands.
+ *
+ * <p>The run has no {@code automationDetails}, since GitHub's upload-sarif would then ignore its
+ * own {@code category}. Suppressed findings are left out, since GitHub shows them as open.
  */
 @Api
 public final class SarifReport implements Report {
@@ -66,8 +68,6 @@ public final class SarifReport implements Report {
     json.writeStartObject();
     writeTool(json, rules, result.docsUrl());
     json.writeStringField("columnKind", "utf16CodeUnits");
-    writeAutomationDetails(json);
-    writeRoot(json, result.root());
     writeInvocation(json, result, locations);
     writeResults(json, result, new SarifResults(json, result, rules, locations));
     json.writeEndObject();
@@ -92,40 +92,11 @@ public final class SarifReport implements Report {
     json.writeEndObject();
   }
 
-  /** GitHub's upload-sarif applies its own {@code category} only to a run without these details. */
-  private void writeAutomationDetails(JsonGenerator json) throws IOException {
-    if (options.category().isEmpty()) {
-      return;
-    }
-    // The final slash says to GitHub that no id of the single run follows.
-    String id = Tool.NAME + "/" + options.category().get() + "/";
-    json.writeObjectFieldStart("automationDetails");
-    json.writeStringField("id", id);
-    json.writeEndObject();
-  }
-
-  private void writeRoot(JsonGenerator json, Path tree) throws IOException {
-    if (!options.absoluteRoot()) {
-      return;
-    }
-    String uri =
-        options.repositoryRoot().orElse(tree).toAbsolutePath().normalize().toUri().toString();
-    json.writeObjectFieldStart("originalUriBaseIds");
-    json.writeObjectFieldStart(SarifLocations.ROOT);
-    json.writeStringField("uri", uri.endsWith("/") ? uri : uri + "/");
-    json.writeEndObject();
-    json.writeEndObject();
-  }
-
   private void writeInvocation(JsonGenerator json, LintResult result, SarifLocations locations)
       throws IOException {
     json.writeArrayFieldStart("invocations");
     json.writeStartObject();
     json.writeBooleanField("executionSuccessful", !result.incomplete());
-    if (options.period().isPresent()) {
-      json.writeStringField("startTimeUtc", options.period().get().start().toString());
-      json.writeStringField("endTimeUtc", options.period().get().end().toString());
-    }
     new SarifNotifications(json, locations).write(result);
     json.writeEndObject();
     json.writeEndArray();
@@ -136,11 +107,6 @@ public final class SarifReport implements Report {
     json.writeArrayFieldStart("results");
     for (Finding finding : result.findings()) {
       results.write(finding);
-    }
-    if (options.suppressed()) {
-      for (SuppressedFinding suppressed : result.suppressed()) {
-        results.write(suppressed);
-      }
     }
     json.writeEndArray();
   }

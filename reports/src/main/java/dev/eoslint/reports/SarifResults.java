@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import dev.eoslint.analyzer.fix.Fix;
 import dev.eoslint.analyzer.fix.Fixes;
 import dev.eoslint.analyzer.lint.LintResult;
-import dev.eoslint.analyzer.lint.SuppressedFinding;
 import dev.eoslint.analyzer.model.Counterexample;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
@@ -56,21 +55,6 @@ final class SarifResults {
     if (fix.isPresent()) {
       writeFix(fix.get());
     }
-    json.writeEndObject();
-  }
-
-  void write(SuppressedFinding suppressed) throws IOException {
-    json.writeStartObject();
-    writeFields(suppressed.finding());
-    json.writeArrayFieldStart("suppressions");
-    json.writeStartObject();
-    json.writeStringField("kind", "inSource");
-    json.writeStringField("status", "accepted");
-    if (!suppressed.reason().isEmpty()) {
-      json.writeStringField("justification", suppressed.reason());
-    }
-    json.writeEndObject();
-    json.writeEndArray();
     json.writeEndObject();
   }
 

@@ -273,7 +273,7 @@ final class CounterexampleReportsTest {
   void noStepGivesACommand() {
     Counterexample steps = only(HOSTILE, HOSTILE);
     LintResult result = ChargeSample.in(root, steps);
-    List<String> maven = new MavenConsoleLines(result).steps(result.findings().get(0));
+    List<String> maven = new MavenConsoleLines(result).details(result.findings().get(0));
 
     assertThat(
             Stream.of(

@@ -115,7 +115,9 @@ final class MavenConsoleLinesTest {
 
   @Test
   void closesWithTheGoalThatExplains() {
-    assertThat(new MavenConsoleLines(OrderRelaySample.in(root)).summary(Optional.empty()))
+    LintResult result = OrderRelaySample.in(root);
+
+    assertThat(new MavenConsoleLines(result).summary(Optional.empty(), result.summary().failOn()))
         .endsWith("To learn more: mvn eoslint:explain -Deoslint.rule=pipeline-reads-uncommitted");
   }
 

@@ -53,9 +53,7 @@ final class ReportFilesTest {
                       throw new IOException("No space left on device");
                     }))
         .withMessage(
-            "The report '%s' cannot be written: No space left on device.".formatted(target))
-        .satisfies(failure -> assertThat(failure.target()).isEqualTo(target))
-        .satisfies(failure -> assertThat(failure.reason()).isEqualTo("No space left on device"));
+            "The report '%s' cannot be written: No space left on device.".formatted(target));
     assertThat(target).hasContent("old");
     assertThat(filesIn(folder)).containsExactly(target);
   }
@@ -88,8 +86,7 @@ final class ReportFilesTest {
 
     assertThatExceptionOfType(ReportNotWritable.class)
         .isThrownBy(() -> ReportFiles.write(file.resolve("report.json"), out -> {}))
-        .satisfies(
-            failure -> assertThat(failure.reason()).isEqualTo("'" + file + "' is not a folder"));
+        .withMessageEndingWith(": '" + file + "' is not a folder.");
   }
 
   @Test
@@ -100,7 +97,7 @@ final class ReportFilesTest {
 
     assertThatExceptionOfType(ReportNotWritable.class)
         .isThrownBy(() -> ReportFiles.write(target, out -> out.write(1)))
-        .satisfies(failure -> assertThat(failure.reason()).isEqualTo("access is denied"));
+        .withMessageEndingWith(": access is denied.");
     assertThat(target).hasBinaryContent(old);
   }
 

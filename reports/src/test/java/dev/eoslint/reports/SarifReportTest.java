@@ -20,7 +20,6 @@ import dev.eoslint.analyzer.rule.Severity;
 import java.io.OutputStream;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
@@ -53,32 +52,15 @@ final class SarifReportTest {
   }
 
   @Test
-  void writesEverythingThatCanBeAskedFor() {
-    SarifOptions all =
-        OPTIONS
-            .withAbsoluteRoot()
-            .withCategory("backend")
-            .withPeriod(
-                Instant.parse("2026-01-02T03:04:05Z"), Instant.parse("2026-01-02T03:04:06Z"))
-            .withRepositoryRoot(root)
-            .withSuppressed();
+  void writesPathsFromTheRepositoryRoot() {
+    SarifOptions options = OPTIONS.withRepositoryRoot(root);
 
-    JsonNode sarif = Written.json(new SarifReport(all), OrderRelaySample.in(root.resolve("app")));
+    JsonNode sarif =
+        Written.json(new SarifReport(options), OrderRelaySample.in(root.resolve("app")));
 
     assertThat(Written.schemaErrors(SCHEMA, sarif)).isEmpty();
     JsonNode run = sarif.at("/runs/0");
-    assertThat(run.at("/automationDetails/id").textValue()).isEqualTo("eoslint/backend/");
-    assertThat(run.at("/originalUriBaseIds/SRCROOT/uri").textValue())
-        .isEqualTo(root.toUri().toString())
-        .endsWith("/");
-    assertThat(run.at("/invocations/0/startTimeUtc").textValue()).isEqualTo("2026-01-02T03:04:05Z");
-    assertThat(run.at("/invocations/0/endTimeUtc").textValue()).isEqualTo("2026-01-02T03:04:06Z");
     assertThat(uri(run.at("/results/0"))).isEqualTo("app/" + OrderRelaySample.CHARGES);
-    assertThat(run.at("/results/2/suppressions/0").toString())
-        .isEqualTo(
-            """
-            {"kind":"inSource","status":"accepted","justification":"one instance by design"}\
-            """);
   }
 
   @Test

@@ -30,15 +30,6 @@ public final class BuiltInRules {
         .toList();
   }
 
-  /**
-   * Returns what the rules are, in the order of their names.
-   *
-   * @throws IllegalStateException when a rule has no {@code @RuleInfo}
-   */
-  public static List<RuleDescription> descriptions() {
-    return descriptions(all());
-  }
-
   private static List<RuleDescription> descriptions(List<Rule> rules) {
     return rules.stream()
         .map(rule -> RuleDescription.of(rule.getClass(), PAGES))

@@ -45,7 +45,7 @@ final class BuiltInRulesTest {
 
   @Test
   void everyRuleIsDescribed() {
-    assertThat(BuiltInRules.descriptions())
+    assertThat(BuiltInRules.ruleSet().descriptions())
         .hasSameSizeAs(BuiltInRules.all())
         .extracting(RuleDescription::name)
         .doesNotHaveDuplicates()
@@ -54,7 +54,7 @@ final class BuiltInRulesTest {
 
   @Test
   void everyDefaultRuleExists() {
-    assertThat(BuiltInRules.descriptions())
+    assertThat(BuiltInRules.ruleSet().descriptions())
         .extracting(RuleDescription::name)
         .containsAll(DefaultRules.NAMES);
   }

@@ -26,7 +26,7 @@ final class ObservationsTest {
   }
 
   private static List<String> rules() {
-    return BuiltInRules.descriptions().stream().map(RuleDescription::name).toList();
+    return BuiltInRules.ruleSet().descriptions().stream().map(RuleDescription::name).toList();
   }
 
   @ParameterizedTest

@@ -18,25 +18,6 @@ public final class ProjectRoot {
   private ProjectRoot() {}
 
   /**
-   * Returns the folder whose settings file and baseline apply to the inputs: the {@linkplain
-   * ProjectFolders#home home} of {@link ProjectFolders#of(List)}.
-   *
-   * @param inputs absolute, normalized folders or single files that exist, at least one
-   * @throws IllegalArgumentException when there is no input or the inputs lie on different drives
-   */
-  public static Path of(List<Path> inputs) {
-    return of(inputs, List.of());
-  }
-
-  /**
-   * Like {@link #of(List)}, but an unmarked root is widened to contain the folders of parent
-   * projects.
-   */
-  public static Path of(List<Path> inputs, List<Path> parents) {
-    return ProjectFolders.of(inputs, parents).home();
-  }
-
-  /**
    * Returns the nearest folder, from the common folder of the inputs upwards, that holds a settings
    * file, {@code .git} or {@code .mvn}; without any, the outermost build that the common folder is
    * part of, or else that folder itself, widened to contain {@code parents}.

@@ -31,7 +31,7 @@ final class ProjectRootTest {
     Files.createFile(folder.resolve("shop").resolve(mark));
     Files.createDirectory(folder.resolve(".git"));
 
-    assertThat(ProjectRoot.of(List.of(relay))).isEqualTo(folder.resolve("shop"));
+    assertThat(ProjectFolders.of(List.of(relay)).home()).isEqualTo(folder.resolve("shop"));
   }
 
   @Test
@@ -39,34 +39,36 @@ final class ProjectRootTest {
     Files.createDirectory(relay.resolve(".git"));
     Files.createDirectory(folder.resolve(".git"));
 
-    assertThat(ProjectRoot.of(List.of(relay))).isEqualTo(relay);
+    assertThat(ProjectFolders.of(List.of(relay)).home()).isEqualTo(relay);
   }
 
   @Test
   void isTheCommonFolderWithoutMarks() {
-    assertThat(ProjectRoot.of(List.of(relay, billing))).isEqualTo(folder.resolve("shop/services"));
-    assertThat(ProjectRoot.of(List.of(relay, folder.resolve("shop"))))
+    assertThat(ProjectFolders.of(List.of(relay, billing)).home())
+        .isEqualTo(folder.resolve("shop/services"));
+    assertThat(ProjectFolders.of(List.of(relay, folder.resolve("shop"))).home())
         .isEqualTo(folder.resolve("shop"));
-    assertThat(ProjectRoot.of(List.of(relay))).isEqualTo(relay);
+    assertThat(ProjectFolders.of(List.of(relay)).home()).isEqualTo(relay);
   }
 
   @Test
   void coversInputsOnBothSidesOfAMark() throws IOException {
     Files.createDirectory(relay.resolve(".git"));
 
-    assertThat(ProjectRoot.of(List.of(relay, billing))).isEqualTo(folder.resolve("shop/services"));
+    assertThat(ProjectFolders.of(List.of(relay, billing)).home())
+        .isEqualTo(folder.resolve("shop/services"));
   }
 
   @Test
   void isTheFolderOfASingleFile() throws IOException {
     Path file = Files.createFile(relay.resolve("Relay.java"));
 
-    assertThat(ProjectRoot.of(List.of(file))).isEqualTo(relay);
+    assertThat(ProjectFolders.of(List.of(file)).home()).isEqualTo(relay);
   }
 
   @Test
   void needsAnInput() {
-    assertThatThrownBy(() -> ProjectRoot.of(List.of()))
+    assertThatThrownBy(() -> ProjectFolders.of(List.of()).home())
         .isInstanceOf(IllegalArgumentException.class);
   }
 

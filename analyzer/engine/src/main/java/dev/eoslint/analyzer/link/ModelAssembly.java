@@ -267,8 +267,7 @@ public final class ModelAssembly {
                 seen.kind(),
                 seen.producer().map(clients::producer),
                 actions(seen),
-                proofs.endsOf(seen),
-                proofs.isCompletedElsewhere(seen)));
+                proofs.endsOf(seen)));
   }
 
   private List<Action> actions(ScopeFact seen) {
@@ -300,7 +299,6 @@ public final class ModelAssembly {
         seen.before(),
         seen.producer().map(clients::producer),
         seen.conditional(),
-        seen.handling(),
         seen.path(),
         proofs.of(seen));
   }

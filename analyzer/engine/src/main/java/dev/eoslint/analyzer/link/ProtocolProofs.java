@@ -12,7 +12,6 @@ import dev.eoslint.analyzer.model.Sighting;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionEnd;
 import dev.eoslint.analyzer.model.TransactionEnd.Outcome;
-import dev.eoslint.analyzer.model.TransactionScope;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -162,12 +161,6 @@ final class ProtocolProofs {
     Map<TransactionEnd, Proof> best = new LinkedHashMap<>();
     scope.ends().forEach(end -> best.merge(end.with(Proof.COMPLETE), of(end, scope), Proof::or));
     return best.entrySet().stream().map(end -> end.getKey().with(end.getValue())).toList();
-  }
-
-  boolean isCompletedElsewhere(ScopeFact scope) {
-    return scope.leftToCallback()
-        || (scope.kind() == TransactionScope.Kind.PRODUCER_CALLS
-            && others.refute(missingEnd(ENDS, scope, true)));
   }
 
   private Proof of(TransactionEnd end, ScopeFact scope) {

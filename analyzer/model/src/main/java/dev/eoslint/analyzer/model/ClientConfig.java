@@ -138,20 +138,9 @@ public record ClientConfig(
     } else if (found.setting().isPresent()) {
       return new Effective.SetHere(found.setting().get());
     }
-    String explanation =
-        frameworkDefault(key)
-            .map(FrameworkDefault::explanation)
-            .orElseGet(
-                () ->
-                    "Kafka's default%s applies"
-                        .formatted(
-                            versions
-                                .shownAt(creation)
-                                .map(" in version %s"::formatted)
-                                .orElse("")));
     return found
         .text()
-        .<Effective>map(value -> new Effective.DefaultApplies(value, explanation))
+        .<Effective>map(Effective.DefaultApplies::new)
         .orElseGet(Effective.CannotBeKnown::new);
   }
 

@@ -42,11 +42,6 @@ public record ConcurrentTransaction(
         mayTakeTurns ? Proof.UNKNOWN_THREADS : Proof.COMPLETE);
   }
 
-  /** Returns whether the threads are not proven to overlap. */
-  public boolean mayTakeTurns() {
-    return !proof.isComplete();
-  }
-
   /** Creates a transaction whose threads are known to overlap. */
   public ConcurrentTransaction(
       Site begin,

@@ -14,9 +14,8 @@ public sealed interface Effective {
    * The application does not set the key, which is certain, and this value holds.
    *
    * @param value the value as Kafka reads it
-   * @param explanation whose default it is, for messages
    */
-  record DefaultApplies(String value, String explanation) implements Effective {}
+  record DefaultApplies(String value) implements Effective {}
 
   /** The sources do not say. Rules stay silent. */
   record CannotBeKnown() implements Effective {}

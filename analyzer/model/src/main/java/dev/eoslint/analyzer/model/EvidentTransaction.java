@@ -8,7 +8,6 @@ import java.util.List;
  * @param site its begin, or the send that needs it
  * @param leftOpen whether its method leaves the commit to another
  * @param forwards whether that method only passes a begin on, so that its calls count as begins
- * @param code its statements
  * @param effects those that are in no {@link TransactionScope}, as the producer was not followed
  */
 public record EvidentTransaction(
@@ -17,7 +16,6 @@ public record EvidentTransaction(
     boolean leftOpen,
     boolean forwards,
     Reach reach,
-    List<Site> code,
     List<Site> sends,
     List<Effect> effects) {
   /** Whether the analysis has run it. */
@@ -34,7 +32,6 @@ public record EvidentTransaction(
 
   /** Copies the lists. */
   public EvidentTransaction {
-    code = List.copyOf(code);
     sends = List.copyOf(sends);
     effects = List.copyOf(effects);
   }

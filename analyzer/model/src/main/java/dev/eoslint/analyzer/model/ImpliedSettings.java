@@ -28,10 +28,10 @@ final class ImpliedSettings {
             .map(set -> set.value().text().filter("true"::equalsIgnoreCase).isPresent())
             .orElse(transactional);
     if (key.equals(IDEMPOTENCE) && transactional) {
-      return Optional.of(new Effective.DefaultApplies("true", "A transactional id implies it"));
+      return Optional.of(new Effective.DefaultApplies("true"));
     }
     return key.equals("acks") && idempotent
-        ? Optional.of(new Effective.DefaultApplies("all", "Idempotence implies it"))
+        ? Optional.of(new Effective.DefaultApplies("all"))
         : Optional.empty();
   }
 

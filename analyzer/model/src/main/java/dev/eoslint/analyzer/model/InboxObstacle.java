@@ -6,4 +6,4 @@ package dev.eoslint.analyzer.model;
  * @param reason one sentence: what changes
  * @param step one sentence: how to avoid that
  */
-public record InboxObstacle(Site site, String reason, String step) {}
+public record InboxObstacle(String reason, String step) {}

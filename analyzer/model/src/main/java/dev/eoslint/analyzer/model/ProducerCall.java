@@ -14,7 +14,6 @@ import java.util.Optional;
  *     several paths lead here
  * @param producer the producer, if its creation is seen
  * @param conditional whether a condition inside the loop around it decides on the call
- * @param handling whether an exception was caught before, which the code around it handles
  * @param path the calls that lead here from an entry point, outermost first
  * @param proofs how far it is proven that a run makes the call in each of the states
  */
@@ -24,7 +23,6 @@ public record ProducerCall(
     List<ProducerState> before,
     Optional<Producer> producer,
     boolean conditional,
-    boolean handling,
     List<CallStep> path,
     Map<ProducerState, Proof> proofs) {
 

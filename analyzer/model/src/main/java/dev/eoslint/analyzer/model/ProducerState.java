@@ -57,16 +57,11 @@ public sealed interface ProducerState {
    *
    * @param begin the {@code beginTransaction} call
    * @param path the calls that lead to it
-   * @param beginIsConditional whether it depends on a condition inside the loop around it
    * @param failed the call of the producer that failed on the way here
    * @param caught the handler that ended with the transaction still open
    */
   record InTransaction(
-      Site begin,
-      List<CallStep> path,
-      boolean beginIsConditional,
-      Optional<Site> failed,
-      Optional<Caught> caught)
+      Site begin, List<CallStep> path, Optional<Site> failed, Optional<Caught> caught)
       implements ProducerState {
 
     /** Copies the list. */

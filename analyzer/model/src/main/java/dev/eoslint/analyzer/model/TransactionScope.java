@@ -12,16 +12,13 @@ import java.util.stream.Stream;
  * @param producer the producer that it belongs to, if it is seen
  * @param actions what happens inside, in the order of the sources
  * @param ends the ways in which it ends or is left open; empty when a framework ends it
- * @param completedElsewhere whether the class that begins it commits or aborts transactions in
- *     other methods, which callers can call
  */
 public record TransactionScope(
     Site begin,
     Kind kind,
     Optional<Producer> producer,
     List<Action> actions,
-    List<TransactionEnd> ends,
-    boolean completedElsewhere) {
+    List<TransactionEnd> ends) {
 
   /** Copies the lists. */
   public TransactionScope {

@@ -25,15 +25,14 @@ final class ClientConfigTest {
   private static final KafkaVersion OLD = KafkaVersion.of(2, 8);
 
   @Test
-  void aDefaultOfAShownVersionNamesIt() {
+  void theDefaultOfAShownVersionApplies() {
     assertThat(acks(Map.of(new ApplicationModule("", List.of()), Optional.of(OLD))))
-        .isEqualTo(new Effective.DefaultApplies("1", "Kafka's default in version 2.8.0 applies"));
+        .isEqualTo(new Effective.DefaultApplies("1"));
   }
 
   @Test
-  void aDefaultOfAnAssumedVersionNamesNone() {
-    assertThat(acks(Map.of()))
-        .isEqualTo(new Effective.DefaultApplies("1", "Kafka's default applies"));
+  void theDefaultOfAnAssumedVersionApplies() {
+    assertThat(acks(Map.of())).isEqualTo(new Effective.DefaultApplies("1"));
   }
 
   private static Effective acks(Map<ApplicationModule, Optional<KafkaVersion>> versions) {

@@ -13,7 +13,6 @@ import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.PipelineFact;
 import dev.eoslint.analyzer.facts.ScopeFact;
 import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.EvidentTransaction;
@@ -154,7 +153,6 @@ final class SpanRun implements EvidentScope.Transaction {
                 ? leftOpen || span.statements().isEmpty()
                 : leftOpen && !span.syntax().begins(span.call()),
             execution < 0 ? unreached.get() : reach,
-            span.statements().stream().map(Statement::site).toList(),
             span.sends()
                 .filter(send -> needed && !send.name().equals(ProducerSyntax.SEND_OFFSETS))
                 .map(Expression::site)

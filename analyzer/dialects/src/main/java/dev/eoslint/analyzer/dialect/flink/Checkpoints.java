@@ -68,7 +68,7 @@ final class Checkpoints {
     }
     List<Setting> outside = inFiles(INTERVAL);
     return outside.isEmpty()
-        ? new Effective.DefaultApplies("0", "Flink takes no checkpoints by default")
+        ? new Effective.DefaultApplies("0")
         : agreed(outside).map(Checkpoints::effective).orElseGet(Effective.CannotBeKnown::new);
   }
 

@@ -223,15 +223,13 @@ final class SendResults {
       return;
     }
     Site site = invocation.site();
-    List<CallStep> path = invocation.frame().path();
     invocation.receivers().stream()
         .flatMap(result -> Stream.ofNullable(metadata.get(result)))
         .filter(SendResults::choosesAnswers)
         .flatMap(sent -> sent.client().stream())
         .forEach(
             client ->
-                facts.see(
-                    OffsetRead.class, model -> new OffsetRead(model.producer(client), site, path)));
+                facts.see(OffsetRead.class, model -> new OffsetRead(model.producer(client), site)));
   }
 
   Optional<AbstractValue> call(Invocation invocation) {

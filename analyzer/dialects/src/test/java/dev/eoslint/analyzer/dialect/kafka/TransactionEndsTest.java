@@ -218,26 +218,6 @@ final class TransactionEndsTest {
   }
 
   @Test
-  void theClassThatBeginsItEndsItElsewhere() {
-    KafkaCode code =
-        KafkaCode.ofClass(
-            folder,
-            """
-            private final KafkaProducer<String, String> producer = producer();
-
-            void begin() {
-              producer.beginTransaction();
-            }
-
-            void commit() {
-              producer.commitTransaction();
-            }
-            """);
-
-    assertThat(code.application().transactions().get(0).completedElsewhere()).isTrue();
-  }
-
-  @Test
   void whoGivesTheProducerMayEndIt() {
     assertThat(
             endsInClass(

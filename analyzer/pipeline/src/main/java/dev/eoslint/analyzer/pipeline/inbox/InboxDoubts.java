@@ -99,7 +99,6 @@ public record InboxDoubts(FlowCode code, StoreSetup stores) {
         .map(
             query ->
                 new InboxObstacle(
-                    query.at().site(),
                     "The inbox reads before the work takes its row lock, so on MySQL the query at %s sees older data."
                         .formatted(query.at().site().briefly()),
                     "Make that query a locking one, or take the current class as the changelog describes."));

@@ -20,9 +20,8 @@ import java.util.stream.Stream;
  *
  * @param call the call in the user's code
  * @param method the method of the class that it enters
- * @param transaction the call of the template that opens or joins the transaction
  */
-record InboxUse(Occurrence call, MethodSymbol method, Call transaction) {
+record InboxUse(Occurrence call, MethodSymbol method) {
 
   /** Returns the calls that a listener makes, sorted by the calls that lead to them. */
   static List<InboxUse> allOf(FlowCode code) {
@@ -59,7 +58,7 @@ record InboxUse(Occurrence call, MethodSymbol method, Call transaction) {
         .filter(method -> method.isCalleeOf(step) && method.owner().equals(frame.type()))
         .filter(method -> method.parameterTypes().anyMatch(InboxUse::isFunction))
         .findFirst()
-        .map(method -> new InboxUse(new Occurrence(step.site(), frame), method, transaction));
+        .map(method -> new InboxUse(new Occurrence(step.site(), frame), method));
   }
 
   private static boolean isFunction(JavaType type) {

@@ -44,7 +44,6 @@ record ManagedEntities(Work work) {
         .map(
             edit ->
                 new InboxObstacle(
-                    edit.at().site(),
                     "The transaction of the inbox writes the change at %s even where the code does not save it."
                         .formatted(edit.at().site().briefly()),
                     "Change the entity only where it is saved, since a transaction writes every change."));
@@ -170,7 +169,6 @@ record ManagedEntities(Work work) {
         .map(
             sql ->
                 new InboxObstacle(
-                    sql.site(),
                     "In the transaction of the inbox, the statement at %s does not see the entity that was saved before it."
                         .formatted(sql.site().briefly()),
                     "Flush the entity before that statement."));
@@ -208,7 +206,6 @@ record ManagedEntities(Work work) {
         .map(
             lookup ->
                 new InboxObstacle(
-                    lookup.at().site(),
                     "In the transaction of the inbox, the lookup at %s may return an entity from before the update."
                         .formatted(lookup.at().site().briefly()),
                     "Refresh the entity after the update."));

@@ -62,7 +62,6 @@ record Obstacles(Work work, Store manager, Optional<Transaction> joined) {
         .map(
             site ->
                 new InboxObstacle(
-                    site,
                     "The transaction at %s may have a manager that cannot share it with the inbox: one of them is JPA's, and one JDBC's."
                         .formatted(site.briefly()),
                     "Use the same transaction manager for the id and the writes."));
@@ -94,7 +93,6 @@ record Obstacles(Work work, Store manager, Optional<Transaction> joined) {
 
   static InboxObstacle keptWriteAt(Site site) {
     return new InboxObstacle(
-        site,
         "The transaction commits despite the exception at %s, but without the id of the writes before it."
             .formatted(site.briefly()),
         "Store a rejection as the outcome, and throw it afterward, since that transaction commits despite it.");

@@ -71,7 +71,6 @@ record OwnTransaction(Work work) {
         .map(
             layer ->
                 new InboxObstacle(
-                    layer.advice().site(),
                     "The transaction at %s loses its settings when it joins that of the inbox."
                         .formatted(layer.advice().site().briefly()),
                     "Store the id inside the transaction at %s."
@@ -127,7 +126,6 @@ record OwnTransaction(Work work) {
         .map(
             handler ->
                 new InboxObstacle(
-                    handler.site(),
                     "In the transaction of the inbox, the failure that is caught at %s can undo all writes."
                         .formatted(handler.site().briefly()),
                     "Catch it around the transaction, and give the writes after it one of their own."));
@@ -181,7 +179,6 @@ record OwnTransaction(Work work) {
         .map(
             later ->
                 new InboxObstacle(
-                    later.site(),
                     "In the transaction of the inbox, the exception at %s undoes a write that has committed before it."
                         .formatted(later.site().briefly()),
                     "Return a rejection as the outcome, so that the writes before it still commit."));

@@ -34,7 +34,6 @@ record PlannedCall(Work work, InboxClass type, Optional<Transaction> joined) {
     if (obstacles.routes()) {
       return Optional.of(
           new InboxObstacle(
-              first.site(),
               "The application chooses its database at run time.",
               "Open that transaction after the tenant is set, and give each tenant the table."));
     }
@@ -61,7 +60,6 @@ record PlannedCall(Work work, InboxClass type, Optional<Transaction> joined) {
         .map(
             method ->
                 new InboxObstacle(
-                    write.site(),
                     "A write commits on its own.",
                     "The writes of %s() commit on their own, so they need an id of their own there."
                         .formatted(method.displayName())));

@@ -37,7 +37,6 @@ record WorkCalls(Work work) {
 
   static InboxObstacle lockAt(Site lock) {
     return new InboxObstacle(
-        lock,
         "The transaction of the inbox commits after the lock at %s is released."
             .formatted(lock.briefly()),
         "Open and commit that transaction inside the lock.");
@@ -63,7 +62,6 @@ record WorkCalls(Work work) {
         .map(
             call ->
                 new InboxObstacle(
-                    call.site(),
                     "The inbox takes its connection before the thread's context is set at %s."
                         .formatted(call.site().briefly()),
                     "Set the context around the transaction."));
@@ -162,7 +160,6 @@ record WorkCalls(Work work) {
 
   private static InboxObstacle beforeCommit(String name, Site site) {
     return new InboxObstacle(
-        site,
         "In the transaction of the inbox, '%s' (%s) runs before the writes have committed."
             .formatted(name, site.briefly()),
         "Keep '%s' out of that transaction, and give later writes their own.".formatted(name));

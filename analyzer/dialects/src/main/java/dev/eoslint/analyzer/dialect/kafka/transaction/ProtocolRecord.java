@@ -176,11 +176,7 @@ public record ProtocolRecord(FactCollector facts) {
       return new ProducerState.Initialised(initialised.since());
     } else if (status instanceof InTransaction open) {
       return new ProducerState.InTransaction(
-          open.scope().begin(),
-          open.scope().path(),
-          open.conditional(),
-          open.failed(),
-          open.caught());
+          open.scope().begin(), open.scope().path(), open.failed(), open.caught());
     } else if (status instanceof ProducerTypestate.Unanswered unanswered) {
       return new ProducerState.Unanswered(
           unanswered.call(), unanswered.kind(), unanswered.repeated(), unanswered.caught());
