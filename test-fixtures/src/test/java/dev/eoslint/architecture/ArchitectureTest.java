@@ -301,6 +301,17 @@ final class ArchitectureTest {
             "StreamsGuaranteeValueRemoved");
   }
 
+  /** The text that was written last may hold on one path only, which the resolver would tell. */
+  @Test
+  void noBuiltInJudgeTakesTheLastTextOfASetting() {
+    noClasses()
+        .that()
+        .resideInAnyPackage(withSubpackages(RULES), withSubpackages(VERDICT), withSubpackages(LINT))
+        .should()
+        .callMethod(ClientConfig.class, "text", String.class)
+        .check(PRODUCT);
+  }
+
   @Test
   void noMainSettingIsReadWithoutItsDoubts() throws IOException {
     Set<String> keys =

@@ -153,7 +153,10 @@ public record ClientConfig(
     return settings.stream().filter(s -> s.key().equals(key)).reduce((first, second) -> second);
   }
 
-  /** Returns the text that {@code key} is set to last; empty if it is not set, or not known. */
+  /**
+   * Returns the text that {@code key} is set to last, conditional or not; empty if it is not set,
+   * or not known.
+   */
   @Api
   public Optional<String> text(String key) {
     return lastSetting(key).flatMap(setting -> setting.value().text());
