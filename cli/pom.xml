@@ -53,7 +53,7 @@
           <include>LICENSE</include>
         </includes>
       </resource>
-      <!-- What ClassArchive lints to learn which classes a run needs. -->
+      <!-- What SampleRun lints to learn which classes a run needs. -->
       <resource>
         <targetPath>dev/eoslint/cli/archive/samples</targetPath>
         <directory>../test-fixtures/applications</directory>

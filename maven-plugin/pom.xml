@@ -75,19 +75,6 @@
   </dependencies>
 
   <build>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-      </resource>
-      <!-- The JVM of the analysis gets the options of the command's launcher. -->
-      <resource>
-        <targetPath>dev/eoslint/fork</targetPath>
-        <directory>../cli/src/main/dist/lib</directory>
-        <includes>
-          <include>*.options</include>
-        </includes>
-      </resource>
-    </resources>
     <plugins>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>

@@ -67,7 +67,7 @@ exit /b %ERRORLEVEL%
 if "%cache%"=="off" goto noArchive
 mkdir "%cache%" 2>nul
 if exist "%archive%" call :discardIfDamaged
-"%java%" "@%options%" -cp "%jar%" dev.eoslint.cli.archive.ClassArchive "%jar%" "%options%" "%archive%" >nul 2>&1
+"%java%" "@%options%" -cp "%jar%" dev.eoslint.cli.archive.SampleRun "%jar%" "%options%" "%archive%" >nul 2>&1
 if not errorlevel 1 exit /b 0
 
 :noArchive

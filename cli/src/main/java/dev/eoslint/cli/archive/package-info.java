@@ -1,4 +1,4 @@
-/** Makes the class-data sharing archive with which the launchers start Java. */
+/** The run from which the launchers' class-data archive is made. */
 @NullMarked
 package dev.eoslint.cli.archive;
 

@@ -1,6 +1,7 @@
 package dev.eoslint.fork;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,7 +11,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,7 +58,10 @@ final class ClassDataArchiveTest {
   }
 
   private static Path fileOf(ClassDataArchive build) {
-    String option = build.options().get(0);
+    return fileOf(build.options().get(0));
+  }
+
+  private static Path fileOf(String option) {
     return Path.of(option.substring(option.indexOf('=') + 1));
   }
 
@@ -172,6 +179,90 @@ final class ClassDataArchiveTest {
     environment = Map.of();
     Files.writeString(cache.resolve("classes"), "no folder");
     assertThat(build(true).options()).isEmpty();
+  }
+
+  /** Lists one class, and dumps the list itself. */
+  private static class Rehearsal implements ClassDataArchive.Rehearsal {
+    @Override
+    public List<String> argumentsIn(Path folder) throws IOException {
+      Files.writeString(Files.createDirectory(folder.resolve("samples")).resolve("A.java"), "");
+      return List.of("check");
+    }
+
+    @Override
+    public boolean java(List<String> arguments, Path folder)
+        throws IOException, InterruptedException {
+      if (arguments.contains("check")) {
+        Files.writeString(fileOf(arguments.get(0)), "java/lang/Object\n");
+        return false;
+      }
+      Files.copy(fileOf(arguments.get(1)), fileOf(arguments.get(2)));
+      return true;
+    }
+  }
+
+  /** Returns the empty file with which a launcher claims its archive. */
+  private Path claimed() throws IOException {
+    try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(jar))) {
+      for (String name : List.of("dev/eoslint/A.class", "dev/eoslint/a.txt", "org/B.class")) {
+        out.putNextEntry(new ZipEntry(name));
+      }
+    }
+    return Files.createFile(cache.resolve("classes-1-2.jsa"));
+  }
+
+  @Test
+  void preparedArchiveHasTheLoadedAndTheOwnClassesAndNoDraftStays() throws Exception {
+    Path archive = claimed();
+    Path interrupted = Files.createDirectory(Path.of(archive + "." + UUID.randomUUID()));
+    Files.writeString(interrupted.resolve("classes.jsa"), "half");
+    Path results = Files.createDirectory(cache.resolve("results"));
+
+    ClassDataArchive.prepare(archive, jar, new Rehearsal());
+
+    assertThat(Files.readAllLines(archive)).containsExactly("java/lang/Object", "dev/eoslint/A");
+    assertThat(cache.toFile().listFiles())
+        .containsExactlyInAnyOrder(archive.toFile(), results.toFile());
+  }
+
+  @Test
+  void slowerOfTwoLaunchersSucceedsWithTheArchiveOfTheFaster() throws Exception {
+    Path archive = claimed();
+
+    ClassDataArchive.prepare(
+        archive,
+        jar,
+        new Rehearsal() {
+          @Override
+          public boolean java(List<String> arguments, Path folder)
+              throws IOException, InterruptedException {
+            ClassDataArchive.prepare(archive, jar, new Rehearsal());
+            return super.java(arguments, folder);
+          }
+        });
+
+    assertThat(archive).isNotEmptyFile();
+    assertThat(cache.toFile().listFiles()).containsExactly(archive.toFile());
+  }
+
+  @Test
+  void failedDumpIsNotKeptAndLeavesTheDraftOfAnotherLauncher() throws IOException {
+    Path archive = claimed();
+    Path other = Files.createDirectory(Path.of(archive + "." + UUID.randomUUID()));
+    Rehearsal failing =
+        new Rehearsal() {
+          @Override
+          public boolean java(List<String> arguments, Path folder)
+              throws IOException, InterruptedException {
+            return !super.java(arguments, folder);
+          }
+        };
+
+    assertThatIOException().isThrownBy(() -> ClassDataArchive.prepare(archive, jar, failing));
+
+    assertThat(archive).isEmptyFile();
+    assertThat(cache.toFile().listFiles())
+        .containsExactlyInAnyOrder(archive.toFile(), other.toFile());
   }
 
   private List<Path> files() throws IOException {

@@ -11,7 +11,8 @@ import java.util.stream.Stream;
 /** The options with which the command's launcher starts Java, and those that users add. */
 public final class JvmOptions {
 
-  private static final List<String> VARIABLES =
+  /** The variables from which every JVM takes options. */
+  public static final List<String> VARIABLES =
       List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
   private JvmOptions() {}
@@ -29,7 +30,7 @@ public final class JvmOptions {
     return read("collector.options");
   }
 
-  /** Returns the values of the variables from which every JVM takes options. */
+  /** Returns the values of the {@link #VARIABLES}. */
   public static List<String> inEnvironment(Map<String, String> environment) {
     return VARIABLES.stream().flatMap(name -> Stream.ofNullable(environment.get(name))).toList();
   }

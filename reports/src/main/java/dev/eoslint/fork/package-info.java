@@ -1,5 +1,5 @@
 /**
- * What the Maven and Gradle plugins share to start the JVM of the analysis. The Gradle plugin
+ * What the command and the plugins share to start the JVM of the analysis. The Gradle plugin
  * compiles these sources too, so they use only the JDK.
  */
 @NullMarked

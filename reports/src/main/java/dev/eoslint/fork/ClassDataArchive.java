@@ -5,8 +5,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,15 +20,19 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import java.util.zip.CRC32;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 
 /**
  * The class-data archive with which one JVM starts, or which it writes when it ends.
  *
- * <p>Writing one takes about as long as it saves in three builds. So it is written only once the
- * cache has proved to outlive a build: the first analysis leaves an empty file, and a later one
- * finds it. Any trouble only means that there is no archive.
+ * <p>An archive serves only the Java that made it, so none can be shipped. Java renews one by
+ * itself only from version 19. The command's launchers {@link #prepare} theirs ahead of time.
+ *
+ * <p>In a build, writing one takes about as long as it saves in three builds. So it is written only
+ * once the cache has proved to outlive a build: the first analysis leaves an empty file, and a
+ * later one finds it. Any trouble only means that there is no archive.
  *
  * <p>Java crashes on a damaged archive, and in version 17 its own check crashes on one that is cut
  * short. So each has a seal beside it: an empty file that is named after its checksum.
@@ -49,7 +55,7 @@ public final class ClassDataArchive {
   private static final int KEPT_ARCHIVES = 4;
   private static final String ENDING = ".jsa";
   private static final Pattern OWN_FILE = Pattern.compile("[0-9a-f-]{36}\\..+");
-  private static final Pattern DRAFT = Pattern.compile("([0-9a-f-]{36}\\.jsa)\\.[0-9a-f-]{36}");
+  private static final Pattern DRAFT = Pattern.compile("(.+\\.jsa)\\.[0-9a-f-]{36}");
 
   private final Optional<Path> archive;
 
@@ -114,12 +120,87 @@ public final class ClassDataArchive {
         delete(archive);
       }
       return analyzes && isKept(beside(archive, ".seen"), now.minus(launch.probation()))
-          ? new ClassDataArchive(
-              Optional.of(archive), Optional.of(beside(archive, "." + UUID.randomUUID())))
+          ? new ClassDataArchive(Optional.of(archive), Optional.of(draftOf(archive)))
           : NONE;
     } catch (IOException unusable) {
       return NONE;
     }
+  }
+
+  /** A typical run of the command. */
+  public interface Rehearsal {
+    /** Puts its input into an empty folder, and returns the arguments for Java. */
+    List<String> argumentsIn(Path folder) throws IOException;
+
+    /** Runs Java, which may write to that folder, and returns whether it has succeeded. */
+    boolean java(List<String> arguments, Path folder) throws IOException, InterruptedException;
+  }
+
+  /**
+   * Archives what a rehearsal loads and the rest of eoslint's classes, unless another launcher is
+   * faster. Such a dump serves all commands, and needs no archive of Java's own classes. On Java
+   * 17, a small check takes 5% more CPU time with an archive that the rehearsal wrote at its end.
+   *
+   * @param archive it needs no seal, since the launchers have Java check it in a trial start
+   * @throws IOException if there is no archive in the end
+   */
+  public static void prepare(Path archive, Path jar, Rehearsal rehearsal)
+      throws IOException, InterruptedException {
+    Path draft = Files.createDirectory(draftOf(archive));
+    try {
+      Path dumped = dump(jar, rehearsal, draft);
+      if (!hasContent(archive)) {
+        Files.move(dumped, archive, StandardCopyOption.ATOMIC_MOVE);
+      }
+    } catch (IOException failure) {
+      // A faster launcher deletes this draft.
+      if (!hasContent(archive)) {
+        throw failure;
+      }
+    } finally {
+      delete(draft);
+      deleteUselessDrafts(archive.resolveSibling(""), Instant.now());
+    }
+  }
+
+  private static Path dump(Path jar, Rehearsal rehearsal, Path folder)
+      throws IOException, InterruptedException {
+    Path classes = folder.resolve("classes.list");
+    List<String> listing = new ArrayList<>(List.of("-XX:DumpLoadedClassList=" + classes));
+    listing.addAll(rehearsal.argumentsIn(folder));
+    // An incomplete run still lists useful classes.
+    var unusedSuccess = rehearsal.java(listing, folder);
+    Files.write(classes, ownClassesIn(jar), StandardOpenOption.APPEND);
+    Path dumped = folder.resolve("classes" + ENDING);
+    List<String> dumping =
+        List.of(
+            "-Xshare:dump",
+            "-XX:SharedClassListFile=" + classes,
+            "-XX:SharedArchiveFile=" + dumped,
+            "-cp",
+            jar.toString());
+    if (!rehearsal.java(dumping, folder)) {
+      throw new IOException("java -Xshare:dump has failed.");
+    }
+    return dumped;
+  }
+
+  private static List<String> ownClassesIn(Path jar) throws IOException {
+    try (ZipFile contents = new ZipFile(jar.toFile())) {
+      return contents.stream()
+          .map(ZipEntry::getName)
+          .filter(name -> name.startsWith("dev/eoslint/") && name.endsWith(".class"))
+          .map(name -> name.replace(".class", ""))
+          .toList();
+    }
+  }
+
+  private static boolean hasContent(Path archive) {
+    return archive.toFile().length() > 0;
+  }
+
+  private static Path draftOf(Path archive) {
+    return beside(archive, "." + UUID.randomUUID());
   }
 
   /** Returns whether a file has been here since a given time, and creates it if it is missing. */
@@ -229,32 +310,27 @@ public final class ClassDataArchive {
    * Deletes the drafts that no build will keep, such as those of interrupted ones: old drafts, and
    * those whose archive exists. A build that is still writing one of the latter would drop it too.
    */
-  private static void deleteUselessDrafts(Path folder, Instant now) throws IOException {
+  private static void deleteUselessDrafts(Path folder, Instant now) {
     long oldest = now.minus(LONGEST_WRITING).toEpochMilli();
-    for (File file : ownFiles(folder)) {
+    for (File file : filesIn(folder)) {
       Matcher name = DRAFT.matcher(file.getName());
       if (name.matches()
-          && (Files.exists(folder.resolve(name.group(1))) || file.lastModified() < oldest)) {
+          && (hasContent(folder.resolve(name.group(1))) || file.lastModified() < oldest)) {
         delete(file.toPath());
       }
     }
   }
 
-  private static List<File> ownFiles(Path folder) throws IOException {
-    if (!Files.isDirectory(folder)) {
-      return List.of();
-    }
-    try (Stream<Path> all = Files.list(folder)) {
-      return all.map(Path::toFile)
-          .filter(file -> OWN_FILE.matcher(file.getName()).matches())
-          .toList();
-    }
+  private static List<File> filesIn(Path folder) {
+    File[] files = folder.toFile().listFiles();
+    return files == null ? List.of() : List.of(files);
   }
 
   /** Deletes all but the newest archives, and the other files that are older than those. */
-  private static void trim(Path folder) throws IOException {
+  private static void trim(Path folder) {
     List<File> files =
-        ownFiles(folder).stream()
+        filesIn(folder).stream()
+            .filter(file -> OWN_FILE.matcher(file.getName()).matches())
             .sorted(
                 Comparator.comparing(File::lastModified)
                     .reversed()
@@ -270,8 +346,11 @@ public final class ClassDataArchive {
     }
   }
 
-  /** Deletes a file if it can. Java writes archives read-only, which Windows does not delete. */
+  /** Deletes what it can. Java writes archives read-only, which Windows does not delete. */
   private static void delete(Path file) {
+    if (Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
+      filesIn(file).forEach(inner -> delete(inner.toPath()));
+    }
     var unusedWritable = file.toFile().setWritable(true);
     var unusedDeleted = file.toFile().delete();
   }
