@@ -6,6 +6,7 @@ import java.util.Locale;
  * What a finding rests on. How often each class is right decides its default severity. Of the
  * classes of one cause, the stronger comes first. Later releases may add more.
  */
+@Api
 public enum EvidenceClass {
   /** The commit comes before the work, or does not wait for its thread. */
   EARLY_COMMIT,
@@ -46,6 +47,7 @@ public enum EvidenceClass {
   KEY_SEARCH;
 
   /** Returns its name in reports, such as {@code unchecked-send}. */
+  @Api
   public String word() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
