@@ -98,6 +98,18 @@ final class ResultReuseTest {
   }
 
   @Test
+  void ignoredFileThatGitStartsToTrackIsSeen() throws Exception {
+    project.write(".gitignore", "k8s/\n");
+    project.deploy(3);
+    project.git("init", "-q");
+    assertMissThenHit();
+    project.git("add", "--force", "k8s");
+
+    assertMissThenHit();
+    assertThat(cached.call().run().out()).contains(ScratchProject.REPLICAS);
+  }
+
+  @Test
   void fileOutsideOfTheNamedPathIsSeen() throws Exception {
     assertMissThenHit(RELAY);
     project.deploy(3);

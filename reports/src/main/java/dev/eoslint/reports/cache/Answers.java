@@ -1,9 +1,10 @@
 package dev.eoslint.reports.cache;
 
-import dev.eoslint.analyzer.git.GitException;
 import dev.eoslint.analyzer.git.MergeBase;
 import dev.eoslint.analyzer.source.GeneratedFiles;
 import dev.eoslint.analyzer.source.RelevantFiles;
+import dev.eoslint.analyzer.source.git.GitException;
+import dev.eoslint.analyzer.source.ignore.TrackedFiles;
 import dev.eoslint.analyzer.source.path.DirectFileAccess;
 import dev.eoslint.analyzer.source.path.Disk;
 import dev.eoslint.analyzer.source.path.FileNames;
@@ -66,6 +67,7 @@ final class Answers {
           yield Optional.of(Boolean.toString(Disk.isOlder(path, other, margin)));
         }
         case MERGE_BASE -> Optional.of(MergeBase.find(path, arguments.get(0)).state());
+        case TRACKED_FILES -> Optional.of(Digest.of(TrackedFiles.below(path).state()));
         // It cannot change during a run, and CachedRun has its value among the options.
         case BUILD_PROPERTY -> Optional.of("");
         case SCRATCH_FOLDER -> Optional.empty();

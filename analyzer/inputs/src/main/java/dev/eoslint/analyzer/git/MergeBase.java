@@ -1,5 +1,7 @@
 package dev.eoslint.analyzer.git;
 
+import dev.eoslint.analyzer.source.git.Git;
+import dev.eoslint.analyzer.source.git.GitException;
 import dev.eoslint.analyzer.source.path.RunInput;
 import java.io.IOException;
 import java.nio.file.Path;

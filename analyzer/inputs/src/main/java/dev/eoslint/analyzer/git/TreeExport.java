@@ -2,6 +2,8 @@ package dev.eoslint.analyzer.git;
 
 import dev.eoslint.analyzer.knowledge.names.Folders;
 import dev.eoslint.analyzer.source.SourceTree;
+import dev.eoslint.analyzer.source.git.Git;
+import dev.eoslint.analyzer.source.git.GitException;
 import dev.eoslint.analyzer.source.path.Disk;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.source;
 
+import dev.eoslint.analyzer.source.git.GitException;
 import dev.eoslint.analyzer.source.ignore.Excludes;
 import dev.eoslint.analyzer.source.ignore.GitIgnore;
 import dev.eoslint.analyzer.source.ignore.GitIgnores;
@@ -44,7 +45,7 @@ final class FolderListings {
     this.request = request;
     this.excludes = new Excludes(request.excludes());
     this.notices = notices;
-    this.tracked = new Deferred<>(() -> TrackedFiles.around(request.root()));
+    this.tracked = new Deferred<>(this::trackedFiles);
   }
 
   Listing inputs() {
@@ -203,6 +204,15 @@ final class FolderListings {
   /** Returns whether an entry reaches production whatever {@code .gitignore} says. */
   private boolean isPackagedOrTracked(TreePath path) {
     return ProjectLayout.isPackaged(path) || tracked.get().has(path);
+  }
+
+  private TrackedFiles trackedFiles() {
+    try {
+      return TrackedFiles.below(request.root());
+    } catch (GitException missingOrRefusing) {
+      notices.note(GitIgnore.FILE_NAME, Notices.TRACKED_FILES_UNKNOWN);
+      return TrackedFiles.NONE;
+    }
   }
 
   private void tellUnreadable(TreePath path, String name, String message) {

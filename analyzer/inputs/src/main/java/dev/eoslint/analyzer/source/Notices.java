@@ -18,6 +18,8 @@ final class Notices {
   static final String FILE_UNREADABLE = "The file could not be read.";
   static final String IGNORE_FILE_UNREADABLE =
       "The file could not be read: what it ignores was analyzed too.";
+  static final String TRACKED_FILES_UNKNOWN =
+      "'git ls-files' failed, so ignored files were skipped even if Git tracks them.";
 
   private final NavigableSet<Notice> notices = new ConcurrentSkipListSet<>();
 

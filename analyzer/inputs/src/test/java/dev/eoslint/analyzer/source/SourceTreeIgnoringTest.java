@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.source;
 
 import static dev.eoslint.analyzer.source.SampleTree.WORDS;
+import static dev.eoslint.analyzer.source.SampleTree.note;
 import static dev.eoslint.analyzer.source.SampleTree.paths;
 import static dev.eoslint.analyzer.source.SampleTree.read;
 import static dev.eoslint.analyzer.source.SampleTree.write;
@@ -73,6 +74,30 @@ final class SourceTreeIgnoringTest {
 
     assertThat(paths(read(root.resolve("shop")).files()))
         .containsExactly("ops/prod.yml", "prod.env");
+  }
+
+  @Test
+  void readsWhatASplitIndexTracks() throws Exception {
+    write(root, ".gitignore", "*.env\n");
+    write(root, "prod 1.env", "");
+    git("init");
+    git("add", "--force", ".");
+    git("update-index", "--split-index");
+
+    assertThat(paths(read(root).files())).containsExactly("prod 1.env");
+  }
+
+  @Test
+  void notesThatGitCannotListItsFiles() throws Exception {
+    write(root, ".gitignore", "*.env\n");
+    write(root, "prod.env", "");
+    git("init");
+    write(root, ".git/index", "damaged");
+
+    SourceTree tree = read(root);
+
+    assertThat(tree.files()).isEmpty();
+    assertThat(tree.notices()).containsExactly(note(".gitignore", Notices.TRACKED_FILES_UNKNOWN));
   }
 
   private void git(String... arguments) throws IOException, InterruptedException {

@@ -1,43 +1,31 @@
 package dev.eoslint.analyzer.source.ignore;
 
-import dev.eoslint.analyzer.source.ignore.NamePattern.AnyCharacter;
-import dev.eoslint.analyzer.source.ignore.NamePattern.AnyText;
-import dev.eoslint.analyzer.source.ignore.NamePattern.Element;
-import dev.eoslint.analyzer.source.ignore.NamePattern.Literal;
-import dev.eoslint.analyzer.source.ignore.PathPattern.AnyFolders;
-import dev.eoslint.analyzer.source.ignore.PathPattern.Step;
-import java.util.ArrayList;
+import dev.eoslint.analyzer.knowledge.names.Folders;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.codehaus.plexus.util.SelectorUtils;
 
 /** What the settings exclude: patterns in the style of Ant, relative to the root. */
 public final class Excludes {
 
-  private final List<PathPattern> patterns;
+  private final List<String> patterns;
+  private final List<String> folderPatterns;
 
   public Excludes(List<String> patterns) {
     this.patterns =
-        patterns.stream().filter(text -> !text.isBlank()).map(Excludes::pattern).toList();
+        patterns.stream().filter(text -> !text.isBlank()).map(Excludes::normalized).toList();
+    this.folderPatterns = this.patterns.stream().filter(Excludes::coversFolders).toList();
   }
 
   /** Returns whether the file at {@code path} is excluded by itself. */
   public boolean excludesFile(TreePath path) {
-    for (PathPattern pattern : patterns) {
-      if (pattern.matches(path, 0)) {
-        return true;
-      }
-    }
-    return false;
+    return matchesAny(patterns, path);
   }
 
   /** Returns whether the folder at {@code path} is excluded with all that lies in it. */
   public boolean excludesFolder(TreePath path) {
-    for (PathPattern pattern : patterns) {
-      boolean coversFolders = pattern.endsInAnyFolders() || pattern.endsInLiteral();
-      if (coversFolders && pattern.matches(path, 0)) {
-        return true;
-      }
-    }
-    return false;
+    return matchesAny(folderPatterns, path);
   }
 
   /** Returns whether one of the folders above {@code path} is excluded. */
@@ -50,31 +38,25 @@ public final class Excludes {
     return false;
   }
 
-  private static PathPattern pattern(String text) {
-    List<Step> steps = new ArrayList<>();
-    String slashed = text.strip().replace('\\', '/');
-    for (String name : slashed.split("/")) {
-      if (name.equals("**")) {
-        steps.add(new AnyFolders());
-      } else if (!name.isEmpty() && !name.equals(".")) {
-        steps.add(new NamePattern(elements(name)));
-      }
-    }
-    if (slashed.endsWith("/")) {
-      steps.add(new AnyFolders());
-    }
-    return new PathPattern(steps);
+  private static boolean matchesAny(List<String> patterns, TreePath path) {
+    return patterns.stream()
+        .anyMatch(pattern -> SelectorUtils.matchPath(pattern, "/" + path, "/", true));
   }
 
-  private static List<Element> elements(String name) {
-    return name.chars()
-        .<Element>mapToObj(
-            character ->
-                switch (character) {
-                  case '*' -> new AnyText();
-                  case '?' -> new AnyCharacter();
-                  default -> new Literal((char) character);
-                })
-        .toList();
+  /**
+   * Returns a pattern with a slash before each name. The first keeps Plexus from taking {@code
+   * %regex[...]} for a regular expression.
+   */
+  private static String normalized(String pattern) {
+    String slashed = pattern.strip().replace('\\', '/');
+    return Stream.of((slashed.endsWith("/") ? slashed + "**" : slashed).split("/"))
+        .filter(name -> !name.isEmpty() && !name.equals("."))
+        .collect(Collectors.joining("/", "/", ""));
+  }
+
+  /** Returns whether a pattern ends in {@code **} or in a name without wildcards. */
+  private static boolean coversFolders(String pattern) {
+    String last = Folders.name(pattern);
+    return last.equals("**") || !(last.isEmpty() || last.contains("*") || last.contains("?"));
   }
 }

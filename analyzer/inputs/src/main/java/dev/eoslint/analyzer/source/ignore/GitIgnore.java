@@ -7,6 +7,10 @@ import java.util.Optional;
 /**
  * The rules of one {@code .gitignore} file.
  *
+ * <p>JGit's {@code IgnoreNode} would let such a file hang the run: a pattern with nine stars takes
+ * it 3.6 s for one name of 36 letters. {@code git check-ignore} needs a repository, and these rules
+ * also hold without one.
+ *
  * @see <a href="https://git-scm.com/docs/gitignore">gitignore in the documentation of Git</a>
  */
 public final class GitIgnore {

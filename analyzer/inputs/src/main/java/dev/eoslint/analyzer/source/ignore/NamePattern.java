@@ -31,13 +31,8 @@ final class NamePattern implements PathPattern.Step {
     this.suffix = text(elements.subList(last, elements.size()));
   }
 
-  /** Returns whether the pattern stands for one name only. */
-  boolean isLiteral() {
-    return prefix.length() == elements.size();
-  }
-
   boolean matches(String name) {
-    if (isLiteral()) {
+    if (prefix.length() == elements.size()) {
       return name.equals(prefix);
     }
     return name.length() >= prefix.length() + suffix.length()

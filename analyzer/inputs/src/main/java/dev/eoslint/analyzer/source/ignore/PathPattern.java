@@ -5,18 +5,6 @@ import java.util.List;
 /** A pattern for a path, one step for each name or run of folders. */
 record PathPattern(List<Step> steps) {
 
-  /** Returns whether the pattern covers all that lies below what it matches. */
-  boolean endsInAnyFolders() {
-    return !steps.isEmpty() && steps.get(steps.size() - 1) instanceof AnyFolders;
-  }
-
-  /** Returns whether the last name is written without wildcards. */
-  boolean endsInLiteral() {
-    return !steps.isEmpty()
-        && steps.get(steps.size() - 1) instanceof NamePattern name
-        && name.isLiteral();
-  }
-
   /**
    * Returns whether a path matches as a whole.
    *

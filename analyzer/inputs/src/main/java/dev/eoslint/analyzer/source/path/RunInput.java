@@ -30,6 +30,8 @@ public record RunInput(Kind kind, Path path, List<String> arguments) {
     OLDER,
     /** The merge base of its repository with the revision in the argument. */
     MERGE_BASE,
+    /** The files that Git tracks below it. */
+    TRACKED_FILES,
     /** The value of the build's property in the argument, whatever the path. */
     BUILD_PROPERTY,
     /** Nothing: the run fills this folder from other inputs. */

@@ -47,6 +47,7 @@ final class ExcludesTest {
     "a/**, ab/A.java",
     "*/A.java, A.java",
     "a, a/A.java",
+    "%regex[.+], a.yml",
     "a/b/c.yml, a/b",
     "'', a.yml"
   })

@@ -1,4 +1,4 @@
-package dev.eoslint.analyzer.git;
+package dev.eoslint.analyzer.source.git;
 
 import dev.eoslint.analyzer.source.path.RunThread;
 import java.io.ByteArrayOutputStream;
@@ -21,14 +21,14 @@ import org.jspecify.annotations.Nullable;
  * Runs Git in one folder. The installed command is used rather than a library because it reads
  * whatever it has checked out: linked work trees, partial clones, any hash or ref format.
  */
-record Git(Path folder) {
+public record Git(Path folder) {
 
   /** Hooks export these, relative to a folder and a repository that may not be ours. */
   private static final Set<String> LOCATION_VARIABLES =
       Set.of("GIT_COMMON_DIR", "GIT_DIR", "GIT_INDEX_FILE", "GIT_PREFIX", "GIT_WORK_TREE");
 
   /** Returns the answer to a query, or nothing if Git says with exit code 1 that there is none. */
-  Optional<String> query(String... arguments) throws GitException {
+  public Optional<String> query(String... arguments) throws GitException {
     ByteArrayOutputStream output = new ByteArrayOutputStream();
     return run(List.of(), stream -> stream.transferTo(output), Set.of(0, 1), arguments) == 0
         ? Optional.of(output.toString(StandardCharsets.UTF_8).strip())
@@ -36,7 +36,7 @@ record Git(Path folder) {
   }
 
   /** Returns the NUL-terminated records that a command prints. */
-  List<String> records(String... arguments) throws GitException {
+  public List<String> records(String... arguments) throws GitException {
     ByteArrayOutputStream output = new ByteArrayOutputStream();
     pipe(List.of(), stream -> stream.transferTo(output), arguments);
     return output.size() == 0
@@ -45,7 +45,8 @@ record Git(Path folder) {
   }
 
   /** Feeds lines to a command and passes its output to {@code reader}. */
-  void pipe(List<String> input, OutputReader reader, String... arguments) throws GitException {
+  public void pipe(List<String> input, OutputReader reader, String... arguments)
+      throws GitException {
     run(input, reader, Set.of(0), arguments);
   }
 
@@ -109,7 +110,7 @@ record Git(Path folder) {
 
   /** Consumes the whole output of a command. */
   @FunctionalInterface
-  interface OutputReader {
+  public interface OutputReader {
     void read(InputStream output) throws IOException;
   }
 }
