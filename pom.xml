@@ -32,7 +32,7 @@
   </modules>
 
   <properties>
-    <!-- One argument of the compiler. Two checks are off because only types of Guava, which is no dependency of ours, would satisfy them. -->
+    <!-- One argument of the compiler. Two checks are off because only types of Guava, which one package alone may use, would satisfy them. -->
     <error-prone.flags>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-sources/.* -Xep:ImmutableEnumChecker:OFF -Xep:StringSplitter:OFF -Xep:StringConcatToTextBlock:OFF -XepOpt:NullAway:AnnotatedPackages=dev.eoslint -XepOpt:NullAway:CheckOptionalEmptiness=false ${error-prone.flags.of-module}</error-prone.flags>
     <!-- What a module adds to them. -->
     <error-prone.flags.of-module/>

@@ -223,6 +223,7 @@ final class ArchitectureTest {
         new Library("org.tomlj", PROJECT + ".gradle"),
         new Library("org.eclipse.lsp4j", LSP),
         new Library("com.github.difflib", REPORTS),
+        new Library("com.google.common", SOURCE),
         new Library("org.apache.commons.io", SOURCE),
         new Library("org.apache.commons.cli", CLI));
   }

@@ -1,7 +1,7 @@
 package dev.eoslint.analyzer.source;
 
+import com.google.common.base.Suppliers;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A value that is made once, by whoever asks for it first; others wait for it. It can be used from
@@ -9,22 +9,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Deferred<T> implements Supplier<T> {
 
-  private final Supplier<T> maker;
-  private @Nullable T made;
+  private final com.google.common.base.Supplier<T> value;
 
   /** Creates a value that {@code maker} makes when it is asked for. */
   public Deferred(Supplier<T> maker) {
-    this.maker = maker;
+    this.value = Suppliers.memoize(maker::get);
   }
 
   /** Returns the value. What the maker throws is thrown, and the next one to ask makes it anew. */
   @Override
-  public synchronized T get() {
-    T known = made;
-    if (known == null) {
-      known = maker.get();
-      made = known;
-    }
-    return known;
+  public T get() {
+    return value.get();
   }
 }

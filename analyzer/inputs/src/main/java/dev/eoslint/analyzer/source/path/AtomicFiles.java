@@ -4,7 +4,6 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -44,7 +43,7 @@ public final class AtomicFiles {
         copyAccess(file, unfinished);
         content.writeTo(out);
       }
-      move(unfinished, file);
+      Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
     } finally {
       Files.deleteIfExists(unfinished);
     }
@@ -71,14 +70,6 @@ public final class AtomicFiles {
     // Up to JDK 19 createDirectories takes a link to a folder for a file.
     if (!Files.isDirectory(folder)) {
       Files.createDirectories(folder);
-    }
-  }
-
-  private static void move(Path from, Path to) throws IOException {
-    try {
-      Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-    } catch (AtomicMoveNotSupportedException plainMoveOnly) {
-      Files.move(from, to, StandardCopyOption.REPLACE_EXISTING);
     }
   }
 
