@@ -71,10 +71,7 @@ final class Comments {
   static BitSet in(FileBytes content, FoundFile file) {
     return file.content() instanceof FoundFile.InJar entry && entry.file().inherited().isPresent()
         ? new BitSet()
-        : in(
-            new String(content.bytes(), 0, content.length(), StandardCharsets.ISO_8859_1),
-            file.kind(),
-            file.path().toString());
+        : in(content.bytewise(), file.kind(), file.path().toString());
   }
 
   private static BitSet in(String text, FileKind kind, String path) {

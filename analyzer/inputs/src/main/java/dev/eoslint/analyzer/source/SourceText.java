@@ -6,7 +6,6 @@ import dev.eoslint.analyzer.source.index.FileBytes;
 import dev.eoslint.analyzer.source.path.Disk;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -95,7 +94,7 @@ public final class SourceText {
     if (file.length() != content.length()) {
       return this;
     }
-    String bytes = new Encoding(StandardCharsets.ISO_8859_1, 0).decode(file);
+    String bytes = file.bytewise();
     return bytes.equals(content)
         ? this
         : new SourceText(path, content, kind, new SourceText(path, bytes, kind));

@@ -178,8 +178,6 @@ public final class SourceTree {
   /**
    * Returns those of some files that contain one of {@code words}, in any case and also in comments
    * or longer words. It decodes none of them, and a file remembers its last answer.
-   *
-   * @param words ASCII text of at least two characters
    */
   public List<SourceFile> containingAny(List<SourceFile> among, List<String> words) {
     WordMatcher matcher = WordMatcher.ignoringCase(words);

@@ -29,7 +29,6 @@ public final class TriggerWords {
    * @param javaWords what makes a Java file matter anywhere outside of comments, also inside longer
    *     words; letter case counts
    * @param configurationWords the same for files of all other kinds; letter case does not count
-   * @throws IllegalArgumentException when a word is shorter than two characters or not ASCII
    */
   public static TriggerWords of(List<String> javaWords, List<String> configurationWords) {
     return new TriggerWords(WordMatcher.caseSensitive(javaWords), configurationWords);

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.source.index;
 
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 
 /** What a file holds, or the start of it. */
 public final class FileBytes {
@@ -21,6 +22,16 @@ public final class FileBytes {
   /** Takes all of {@code bytes}, which nobody changes afterwards. */
   public static FileBytes of(byte[] bytes) {
     return new FileBytes(bytes, bytes.length);
+  }
+
+  /** Returns a text in UTF-8. */
+  static FileBytes of(String text) {
+    return of(text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Returns one character for each byte, to search the content without decoding it. */
+  public String bytewise() {
+    return new String(bytes, 0, length, StandardCharsets.ISO_8859_1);
   }
 
   /** Returns an array that starts with the content; it is not copied. */

@@ -6,6 +6,10 @@ import java.util.Arrays;
 /**
  * The sequences of five letters and digits in a file, as a Bloom filter. Case, dots, dashes and
  * underscores do not count, so it rules out all spellings of a setting's name at once.
+ *
+ * <p>Guava's {@code BloomFilter} would stall a run on a repository with much data: it takes 1.9 s
+ * for 8 MiB against 0.03 s here, and onesaitplatform-cloud has over 200 MiB of text beside its
+ * Java. That is also too much to keep for {@code String.contains}.
  */
 public final class LetterFilter {
   private static final int LENGTH = 5;

@@ -1,139 +1,106 @@
 package dev.eoslint.analyzer.source.index;
 
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
+import com.google.common.base.CharMatcher;
+import com.google.common.base.Splitter;
+import com.google.common.hash.BloomFilter;
+import com.google.common.hash.Funnels;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The words of a file as a Bloom filter: a word that it does not know is not in the file, one that
  * it knows may be.
+ *
+ * <p>A word is a run of ASCII letters, digits, {@code _}, {@code $} and characters beyond ASCII.
  */
 public final class WordFilter {
 
+  private static final CharMatcher BETWEEN_WORDS =
+      CharMatcher.forPredicate(each -> each < 0x80 && !Character.isLetterOrDigit(each))
+          .and(CharMatcher.noneOf("_$"))
+          .precomputed();
+  private static final Splitter WORDS = Splitter.on(BETWEEN_WORDS).omitEmptyStrings();
+  private static final double FALSE_HITS = 0.003;
+
   /** The filter of a text without words. */
-  public static final WordFilter EMPTY = new WordFilter(Long.SIZE);
+  public static final WordFilter EMPTY = of(FileBytes.EMPTY);
 
-  private static final int SMALLEST = 256;
+  private final BloomFilter<Integer> hashes;
 
-  private final long[] bits;
-  private final int mask;
-
-  private WordFilter(int size) {
-    this.bits = new long[size / Long.SIZE];
-    this.mask = size - 1;
+  private WordFilter(FileBytes file, Predicate<String> wanted) {
+    Set<String> words = new HashSet<>();
+    for (String word : WORDS.split(file.bytewise())) {
+      if (wanted.test(word)) {
+        words.add(word);
+      }
+    }
+    this.hashes = BloomFilter.create(Funnels.integerFunnel(), words.size(), FALSE_HITS);
+    words.forEach(word -> hashes.put(word.hashCode()));
   }
 
   /** Returns the filter of all words of a file. */
   public static WordFilter of(FileBytes file) {
-    WordFilter filter = sizedFor(file);
-    WordCursor words = WordCursor.over(file);
-    while (words.next()) {
-      filter.add(spread(words.hash()));
-    }
-    return filter;
+    return new WordFilter(file, word -> true);
   }
 
   /** Returns the filter of the words that begin with a capital letter, as the names of types do. */
   public static WordFilter ofCapitalised(FileBytes file) {
-    WordFilter filter = sizedFor(file);
-    WordCursor words = WordCursor.over(file);
-    while (words.nextCapitalised()) {
-      filter.add(spread(words.hash()));
-    }
-    return filter;
-  }
-
-  /** About a bit for each byte lets a few in a thousand words pass that are not there. */
-  private static WordFilter sizedFor(FileBytes file) {
-    return new WordFilter(Math.max(SMALLEST, Integer.highestOneBit(file.length())));
+    return new WordFilter(file, WordFilter::startsWithCapital);
   }
 
   /** Returns whether all words of a text may be in the file. */
   public boolean mayContain(SoughtText sought) {
-    for (int word : sought.words) {
-      if (!has(first(word)) || !has(second(word))) {
+    for (String word : sought.words) {
+      if (!hashes.mightContain(word.hashCode())) {
         return false;
       }
     }
     return true;
   }
 
-  private void add(int word) {
-    set(first(word));
-    set(second(word));
-  }
-
-  private void set(int bit) {
-    bits[bit >>> 6] |= 1L << bit;
-  }
-
-  private boolean has(int bit) {
-    return (bits[bit >>> 6] & 1L << bit) != 0;
-  }
-
-  private int first(int word) {
-    return word & mask;
-  }
-
-  /** The highest bits of a product depend on all bits of its factors. */
-  private int second(int word) {
-    return (word * 0x9E3779B1) >>> 8 & mask;
-  }
-
-  /** The finalizer of MurmurHash3: each bit of the result depends on each bit of the hash. */
-  private static int spread(int hash) {
-    int mixed = (hash ^ hash >>> 16) * 0x85EBCA6B;
-    mixed = (mixed ^ mixed >>> 13) * 0xC2B2AE35;
-    return mixed ^ mixed >>> 16;
+  private static boolean startsWithCapital(String text) {
+    return text.charAt(0) >= 'A' && text.charAt(0) <= 'Z';
   }
 
   /** A text that is looked for in many files. */
   public static final class SoughtText {
 
-    private final byte[] bytes;
-    private final int[] words;
+    private final String text;
+    private final List<String> words;
 
-    private SoughtText(byte[] bytes, int[] words) {
-      this.bytes = bytes;
-      this.words = words;
+    private SoughtText(String text) {
+      this.text = text;
+      this.words = WORDS.splitToList(text);
     }
 
     /** Prepares the search for {@code text}. */
     public static SoughtText of(String text) {
-      int[] hashes = new int[text.length()];
-      int count = 0;
-      WordCursor words = WordCursor.over(text);
-      while (words.next()) {
-        hashes[count] = spread(words.hash());
-        count++;
-      }
-      return new SoughtText(text.getBytes(StandardCharsets.UTF_8), Arrays.copyOf(hashes, count));
+      return new SoughtText(FileBytes.of(text).bytewise());
     }
 
     /** Returns whether it is a word that {@link #ofCapitalised} takes in. */
     public boolean isCapitalised() {
-      return words.length == 1 && bytes[0] >= 'A' && bytes[0] <= 'Z';
+      return words.size() == 1 && startsWithCapital(text);
     }
 
     /** Returns whether a file contains the text with no part of a word beside it. */
     public boolean isIn(FileBytes file) {
-      int last = file.length() - bytes.length;
-      byte[] content = file.bytes();
-      for (int start = 0; start <= last; start++) {
-        if ((bytes.length == 0 || content[start] == bytes[0])
-            && Arrays.equals(content, start, start + bytes.length, bytes, 0, bytes.length)
-            && !splitsWord(file, start)
-            && !splitsWord(file, start + bytes.length)) {
+      String content = file.bytewise();
+      for (int at = content.indexOf(text); at >= 0; at = content.indexOf(text, at + 1)) {
+        if (!splitsWord(content, at) && !splitsWord(content, at + text.length())) {
           return true;
         }
       }
       return false;
     }
 
-    private static boolean splitsWord(FileBytes file, int position) {
-      return position > 0
-          && position < file.length()
-          && WordCursor.isPartOfWord(file.bytes()[position - 1])
-          && WordCursor.isPartOfWord(file.bytes()[position]);
+    private static boolean splitsWord(String content, int at) {
+      return at > 0
+          && at < content.length()
+          && !BETWEEN_WORDS.matches(content.charAt(at - 1))
+          && !BETWEEN_WORDS.matches(content.charAt(at));
     }
   }
 }

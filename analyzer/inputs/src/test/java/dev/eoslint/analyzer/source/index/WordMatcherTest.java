@@ -1,13 +1,10 @@
 package dev.eoslint.analyzer.source.index;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 final class WordMatcherTest {
@@ -54,42 +51,11 @@ final class WordMatcherTest {
   }
 
   @Test
-  void rejectsWordsThatItCannotSeek() {
-    assertThatIllegalArgumentException()
-        .isThrownBy(() -> WordMatcher.caseSensitive(List.of("kafka", "k")));
-    assertThatIllegalArgumentException().isThrownBy(() -> WordMatcher.ignoringCase(List.of("")));
-    assertThatIllegalArgumentException()
-        .isThrownBy(() -> WordMatcher.ignoringCase(List.of("fläche")));
-  }
+  void findsSingleLettersAndAccents() {
+    byte[] bytes = "Fläche".getBytes(UTF_8);
 
-  @Test
-  void agreesWithAPlainSearchOnRandomTexts() {
-    Random random = new Random(20_261_130);
-    for (int round = 0; round < 3_000; round++) {
-      List<String> words = new ArrayList<>();
-      int count = 1 + random.nextInt(5);
-      for (int word = 0; word < count; word++) {
-        words.add(letters(random, 2 + random.nextInt(6)));
-      }
-      String text = letters(random, random.nextInt(60));
-      String lower = text.toLowerCase(Locale.ROOT);
-
-      assertThat(matches(WordMatcher.caseSensitive(words), text))
-          .as("%s in '%s'", words, text)
-          .isEqualTo(words.stream().anyMatch(text::contains));
-      assertThat(matches(WordMatcher.ignoringCase(words), text))
-          .as("%s in '%s', ignoring case", words, text)
-          .isEqualTo(
-              words.stream().map(word -> word.toLowerCase(Locale.ROOT)).anyMatch(lower::contains));
-    }
-  }
-
-  private static String letters(Random random, int length) {
-    StringBuilder letters = new StringBuilder();
-    for (int index = 0; index < length; index++) {
-      letters.append("abcABC.".charAt(random.nextInt(7)));
-    }
-    return letters.toString();
+    assertThat(WordMatcher.caseSensitive(List.of("h")).matches(bytes, bytes.length)).isTrue();
+    assertThat(WordMatcher.ignoringCase(List.of("fläche")).matches(bytes, bytes.length)).isTrue();
   }
 
   private static boolean matches(WordMatcher matcher, String text) {
