@@ -499,7 +499,7 @@ final class ArchitectureTest {
         .check(PRODUCT);
     noClasses()
         .that()
-        .resideOutsideOfPackage(GIT)
+        .resideOutsideOfPackage(SOURCE + ".git")
         .and()
         .areNotAnnotatedWith(DirectFileAccess.class)
         .should()
